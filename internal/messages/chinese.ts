@@ -2,6 +2,7 @@ import { CHINESE_EDITS } from "./chinese-edits.ts";
 import { CHINESE_EXPLANATIONS } from "./chinese-explanations.ts";
 import { CHINESE_FINDINGS } from "./chinese-findings.ts";
 import { CHINESE_FORECASTS } from "./chinese-forecasts.ts";
+import { CHINESE_HEALTH } from "./chinese-health.ts";
 import { CHINESE_WORK } from "./chinese-work.ts";
 import type { ENGLISH } from "./english.ts";
 
@@ -9,6 +10,7 @@ import type { ENGLISH } from "./english.ts";
 export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_FINDINGS,
   ...CHINESE_EDITS,
+  ...CHINESE_HEALTH,
   ...CHINESE_FORECASTS,
   ...CHINESE_WORK,
   ...CHINESE_EXPLANATIONS,

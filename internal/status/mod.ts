@@ -1,4 +1,5 @@
 export { acknowledgementPair, acknowledgements } from "./acknowledged.ts";
+export { ofChecks } from "./check-findings.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
@@ -13,6 +14,7 @@ export {
   sentencesOf,
 } from "./finding.ts";
 export { brokenLinks, judge } from "./findings.ts";
+export { addressesOnLink, endsOf, loseNetwork, stranded } from "./link-addresses.ts";
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";

@@ -25,6 +25,7 @@ export const validInputs: Record<string, object> = {
   },
   "/remote/watchdog_report": { question: {} },
   "/remote/init_ports": { question: { own: [], peers: [], arbitrator: null } },
+  "/remote/service_output": { question: { node: "node1", resource: "web", count: 10, fromMs: 0 } },
   "/remote/check_node": { question: { node: "node1", budgetMs: 1000 } },
   "/remote/set_sbd_config": { config: "SBD_STARTMODE=always\n" },
   "/remote/manage_services": {

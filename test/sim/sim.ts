@@ -6,6 +6,7 @@
  * `--power-check` for power devices that are asked about silent members,
  * `--equipment` for single faults with bounded outages, on clusters with levels, delays and tie breakers,
  * `--all-modes` for each of these in turn, by the seed,
+ * `--clients` for hung services and lost service networks, judged by what a client gets,
  * `--watchdogs` for the clusters that `muster init` builds,
  * `--uneven-scheduler` for scheduler runs of varying length;
  * a seed with other faults: `--seed N --script FILE`;
@@ -15,6 +16,7 @@
 
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { simulateClients } from "../simulator/clients/run.ts";
 import { simulateEquipment } from "../simulator/equipment/run.ts";
 import {
   COMMAND_NAMES,
@@ -49,6 +51,7 @@ const { values } = parseArgs({
     "power-check": { type: "boolean", default: false },
     "uneven-scheduler": { type: "boolean", default: false },
     equipment: { type: "boolean", default: false },
+    clients: { type: "boolean", default: false },
     watchdogs: { type: "boolean", default: false },
     "all-modes": { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
@@ -159,10 +162,14 @@ while (seeds < limit && hours < hourLimit) {
   if (fresh !== null && secondsPassed() >= fresh) break;
   const options = optionsOf(first + seeds);
   const scripted =
-    values.watchdogs || hasMode("equipment", options.seed)
+    values.clients || values.watchdogs || hasMode("equipment", options.seed)
       ? null
       : simulate({ ...options, stopAtFirst: values.first });
-  const result = scripted ?? (values.watchdogs ? simulateWatchdogs : simulateEquipment)(options);
+  const result =
+    scripted ??
+    (values.clients ? simulateClients : values.watchdogs ? simulateWatchdogs : simulateEquipment)(
+      options,
+    );
   seeds += 1;
   hours += result.simulatedMs / 3_600_000;
   events += result.events;

@@ -4,6 +4,7 @@ import {
   type KnownOption,
   PRIMITIVE_META,
   RENAMED_OPTIONS,
+  UNLISTED_OPTIONS,
 } from "../../../internal/cib/mod.ts";
 
 export interface OptionList {
@@ -22,7 +23,7 @@ export const OPTION_LISTS: Record<string, OptionList> = {
     title: "Pacemaker cluster options",
     about: "Properties of the whole cluster, set in cluster_property_set within crm_config.",
     options: CLUSTER_OPTIONS.filter((option) => !("own" in option)),
-    aliases: [...RENAMED_OPTIONS, ...CLUSTER_OPTIONS.filter((option) => "own" in option)],
+    aliases: UNLISTED_OPTIONS,
   },
   primitive: {
     id: "primitive-meta",

@@ -11,5 +11,5 @@ export {
   type TimedCib,
 } from "./properties.ts";
 export { PRIMITIVE_META } from "./resource-meta.ts";
-export { CLUSTER_OPTIONS, RENAMED_OPTIONS } from "./table.ts";
+export { CLUSTER_OPTIONS, OWN_OPTION_NAMES, RENAMED_OPTIONS, UNLISTED_OPTIONS } from "./table.ts";
 export type { KnownOption } from "./types.ts";

@@ -331,3 +331,13 @@ export const RENAMED_OPTIONS: readonly ClusterOption[] = CLUSTER_OPTIONS.flatMap
     return { ...option, name: option.newName, long, advanced: true };
   },
 );
+
+export const OWN_OPTION_NAMES: readonly string[] = CLUSTER_OPTIONS.flatMap(
+  (option: ClusterOption) => (option.own ? option.name : []),
+);
+
+/** Valid, but left out of the lists that imitate those of Pacemaker 3.0.0. */
+export const UNLISTED_OPTIONS: readonly ClusterOption[] = [
+  ...RENAMED_OPTIONS,
+  ...CLUSTER_OPTIONS.filter((option: ClusterOption) => option.own),
+];

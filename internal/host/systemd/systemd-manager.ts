@@ -14,6 +14,7 @@ import {
 const PATIENCE_MS = 60_000;
 /** Others start jobs too: only the last few can be ours. */
 const MOST_ENDED = 256;
+const SIGKILL = 9;
 
 /** The error for a name that no unit can have, such as a template without its instance. */
 export const INVALID_NAME = `${SYSTEMD}.InvalidName`;
@@ -82,6 +83,26 @@ export class SystemdManager {
     ]);
     // A unit whose file was removed while it runs is still there.
     return load === "not-found" && (active === "inactive" || active === "failed") ? load : active;
+  }
+
+  async kill(unit: string, over: Over): Promise<void> {
+    await this.#bus.call(
+      { ...MANAGER, member: "KillUnit", arguments: [unit, "all", SIGKILL] },
+      over,
+    );
+  }
+
+  /** How a service has failed, such as `exit-code, status 1`; null if it has not. */
+  async ending(unit: string, over: Over): Promise<string | null> {
+    const path = await this.#load(unit, over);
+    const result = await this.#property(path, "Service", "Result", over);
+    if (result === "success" || result === "") return null;
+    if (!["exit-code", "signal", "core-dump"].includes(result)) return result;
+    const variant = await this.#variant(path, "Service", "ExecMainStatus", over);
+    variant.signature();
+    // It is 0 if another command than the main one has failed.
+    const status = variant.uint32();
+    return status === 0 ? result : `${result}, status ${status}`;
   }
 
   async hasJob(unit: string, over: Over): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { RENAMED_OPTIONS } from "../../cib/mod.ts";
+import { UNLISTED_OPTIONS } from "../../cib/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
 import type { AgentParameter } from "../agent/model.ts";
 import { parseAgentMetadata } from "../agent/parse.ts";
@@ -15,7 +15,7 @@ export const READ_ONLY: readonly string[] = [
 
 /**
  * All cluster properties that Pacemaker knows, in its order. Each is listed once: the second name of
- * a renamed property is included only if it is among `named`.
+ * a renamed property, like one of muster's own, is included only if it is among `named`.
  */
 export async function propertyMetadata(
   context: PcsContext,
@@ -33,7 +33,7 @@ export async function propertyMetadata(
   const name = { standard: "__pcmk_internal", provider: null, type: "cluster-options" };
   const metadata = agent === null ? null : parseAgentMetadata(name, printXml(agent));
   if (metadata?.ok === true) {
-    const hidden = RENAMED_OPTIONS.map(({ name }) => name).filter((each) => !named.includes(each));
+    const hidden = UNLISTED_OPTIONS.map(({ name }) => name).filter((each) => !named.includes(each));
     return metadata.value.parameters.filter((parameter) => !hidden.includes(parameter.name));
   }
   throw new LibraryError(

@@ -70,6 +70,12 @@ const login: Step = [
     root.must("! grep @include /etc/pam.d/pcsd");
     root.must("printf right | muster pam-check pcsd hacluster");
     root.must("! printf wrong | muster pam-check pcsd hacluster");
+    root.write(
+      "/etc/pam.d/locking",
+      "auth required pam_faillock.so authfail\naccount required pam_faillock.so\naccount required pam_unix.so\n",
+    );
+    root.must(`mkdir -p /run/faillock; printf wrong | muster pam-check locking hacluster || true
+      muster pam-check locking hacluster account </dev/null && faillock --user hacluster | grep ' V$'`);
   },
 ];
 const upgrade = step("upgrade", "-U --replacepkgs --replacefiles /tmp/new.rpm");
@@ -89,8 +95,8 @@ export const RPM_ORDERS: Order[] = [
     needs: ["new.rpm"],
     steps: [
       first("originals, SUSE's PAM", STAND_IN_FILE, "true"),
-      step("ours", "-U /tmp/new.rpm"),
-      ["theirs is erased", (root) => root.must("! rpm -q pacemaker")],
+      // Without dnf, only a name package erases the original in the same transaction.
+      step("ours", "-U /tmp/new.rpm /tmp/names/pacemaker-[0-9]*.rpm", "-e pacemaker"),
       upgrade,
       login,
       // In the order of `dnf swap`.
