@@ -13,7 +13,8 @@ const ORIGINAL_DEVICE = "timeout=4000 sync_timeout=8000 model net algorithm=ffsp
 function setUpOriginals(nodes: string[]): void {
   must("node1", `pcs cluster setup test ${nodes.join(" ")}`);
   if (nodes.length === 2) {
-    must("node3", "pcs qdevice destroy net; pcs qdevice setup model net --start");
+    // Debian's package has made its certificates already.
+    must("node3", "pcs qdevice start net");
     must("node1", `pcs quorum device add ${ORIGINAL_DEVICE}`);
   }
   must(
