@@ -418,8 +418,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "watchdog-waits-for-the-disk",
     file: "node/node.ts",
-    from: "return watchdog?.due();",
-    to: 'return group.outbox.waiting > 0 ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
+    from: "watchdog?.due();",
+    to: 'group.outbox.waiting > 0 ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
     kinds: ["stalled-disk"],
     faults: 3,
     says: "by its watchdog",
@@ -593,8 +593,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "watchdog-waits-for-the-scheduler",
     file: "node/node.ts",
-    from: "return watchdog?.due();",
-    to: 'return this.dcState === "S_POLICY_ENGINE" ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
+    from: "watchdog?.due();",
+    to: 'this.dcState === "S_POLICY_ENGINE" ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
     kinds: ["slow-scheduler"],
     faults: 1,
     says: "by its watchdog",

@@ -107,7 +107,7 @@ export const RING_BUGS: readonly Bug[] = [
   {
     name: "edited-address-is-taken",
     file: "member/reload.ts",
-    from: "movedAddress(running, config) ??",
+    from: "movedAddress(running, config, members) ??",
     to: "",
     ring: "changes",
     says: "healthy-left",
