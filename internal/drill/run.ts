@@ -100,7 +100,11 @@ export class Drill {
     this.#target = move.to;
     const services = [move.service, ...move.followers];
     const promotes = services.some(({ promoted }) => promoted);
-    const missing: Lacks = ({ working }) => {
+    const missing: Lacks = ({ working, cib }) => {
+      if (drillConstraintIn(cib) === null)
+        throw new DrillFailure(
+          `the constraint ${DRILL_CONSTRAINT} was deleted, as happens when ${move.to} has a fault or the drill stalls; see 'muster status'`,
+        );
       const late = services.find((each) => nodeOf(each, placementOf(working)) !== move.to);
       return late === undefined
         ? lostService(this.#before.working, working)
@@ -111,7 +115,14 @@ export class Drill {
     );
     // After a promotion, the agents need a while to give the new primary the best score.
     if (!promotes) this.#target = null;
-    await this.#proof(start, missing, recoveryMs);
+    // The constraint keeps the service from all other nodes, so it must not outlast the service's stay.
+    const stays: Lacks = (now) => {
+      if (missing(now) === null) return null;
+      throw new DrillFailure(
+        lostService(start.working, now.working) ?? `not all services stayed on ${move.to}`,
+      );
+    };
+    await this.#proof(start, stays, recoveryMs);
     this.#target = null;
   }
 
@@ -165,7 +176,11 @@ export class Drill {
     const watch = new Watch(start.working);
     const unproved: Lacks = ({ working }) =>
       firstOf(watch.unproved(working, this.#site.elapsedMs()));
-    return this.#wait((now) => unproved(now) ?? lacks(now), withinMs + WATCH_MS, loop);
+    const both: Lacks = (now) => {
+      const lacking = lacks(now);
+      return unproved(now) ?? lacking;
+    };
+    return this.#wait(both, withinMs + WATCH_MS, loop);
   }
 
   async #recovery(withinMs: number, start: Snapshot = this.#before): Promise<void> {

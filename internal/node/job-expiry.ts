@@ -54,11 +54,13 @@ export function releaseFailedMove(parts: Parts, { before, after }: Applied): voi
 }
 
 function faultsOf(cib: Element, node: string): string[] {
+  const nodes = cib.first("configuration")?.first("nodes");
   return statesOf(cib, node).flatMap((state) => [
     ...["in_ccm", "crmd"].filter((name) => /^(0|false|offline)$/.test(state.get(name) ?? "")),
-    ...(state.first("transient_attributes")?.descendants("nvpair") ?? [])
+    ...[state.first("transient_attributes"), nodes?.child("node", state.id)]
+      .flatMap((holder) => holder?.descendants("nvpair") ?? [])
       .map((pair) => `${pair.get("name")}=${pair.get("value")}`)
-      .filter((pair) => /^(fail-count-.*|shutdown)=[^0]|^#avoid-/.test(pair)),
+      .filter((pair) => /^(fail-count-.*|shutdown)=[^0]|^#avoid-|^standby=(on|[ty1])/i.test(pair)),
   ]);
 }
 

@@ -1,5 +1,7 @@
 /** Has planned work harmed the cluster? */
+
 import { z } from "zod";
+import { missMessage } from "../events/mod.ts";
 import { english, type Message, say } from "../messages/mod.ts";
 import {
   type Facts,
@@ -53,6 +55,9 @@ export function* lostSince(before: Health, now: Snapshot, fenced?: string): Gene
   yield* gravestFirst([...newInState(before, facts), ...newInCheck(before, now)])
     .filter(({ kind, subject }) => kind !== "failed-before" || subject !== fenced)
     .map(messageOf);
+  for (const { id, checks = [] } of facts.resources)
+    for (const { node, miss } of checks.filter(({ state }) => state === "starting"))
+      yield say("work.not-healthy", { resource: id, node, why: missMessage(miss) });
   if (before.ring !== null && facts.ring === null) yield say("work.ring-unknown");
   if (!now.idle) yield say("work.busy");
 }

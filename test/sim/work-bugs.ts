@@ -98,7 +98,7 @@ export const WORK_BUGS: readonly Bug[] = [
   {
     name: "service-not-watched",
     file: "work/proof.ts",
-    from: "watchedMs >= WATCH_MS",
+    from: "watchedMs >= this.#watchMs",
     to: "true",
     test: ["unit/degraded-jobs", "dies.*moves, before"],
   },

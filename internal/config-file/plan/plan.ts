@@ -182,7 +182,8 @@ export async function applyPlan(
   const ran = await withLock({ store: env.cib, runner, kind: "apply", force: prepared.force }, run);
   if (ran.ok) return ran.value;
   const cause = `This change stops or moves a resource, and cannot begin: ${ran.error}.`;
-  const next = "Nothing was changed. Try again later, or add --force if this change is the repair.";
+  const next =
+    "Nothing was changed. Let that job end or cancel it, or add --force if this change is the repair.";
   return { applied: false, failure: { kind: "failed", cause, next } };
 }
 
@@ -198,7 +199,7 @@ async function change(
   const done = applied ? await carryOut(env, prepared, waiting, lock) : ok(null);
   if (!done.ok) return { applied: false, failure: done.error };
   if (!waits || env.cib.standIn === true) return { applied, failure: null };
-  const outcome = await awaitOutcome(env, prepared.draft.listed, waiting);
+  const outcome = await awaitOutcome(env, prepared.stored, prepared.draft.listed, waiting);
   return outcome.ok
     ? { applied, failure: null, heldBack: outcome.value }
     : { applied, failure: outcome.error };

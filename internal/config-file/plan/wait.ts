@@ -2,6 +2,7 @@
 
 import { err, type LocalTime, ok, type Result, shell } from "../../base/mod.ts";
 import { localNow, type PcsEnvironment } from "../../pcs/mod.ts";
+import { unpackStatus } from "../../scheduler/mod.ts";
 import { type Facts, factsOf, ofChecks, servicesDown } from "../../status/mod.ts";
 import { firstOf, type Runner, until, Watch } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -40,16 +41,19 @@ export async function waitForIdle(
  */
 export async function awaitOutcome(
   env: PcsEnvironment,
+  before: Element,
   ids: ReadonlySet<string>,
   waiting: Waiting,
 ): Promise<Result<string[], Failure>> {
   const endMs = waiting.elapsedMs() + (waiting.timeoutS ?? Infinity) * 1000;
+  // Unlike a drill, an apply waits only for the services that have a health check.
+  const watch = new Watch(unpackStatus(before, localNow(env)), 0);
   let last: Outcome;
   const look = async (): Promise<{ idle: true; facts: Facts | undefined }> => {
     const idle = await waitForIdle(env, waiting);
     const read = idle.ok ? await env.cib.read() : idle;
     last = read.ok
-      ? outcomeIn(read.value, localNow({ ...env, nowMs: waiting.nowMs() }), ids)
+      ? outcomeIn(read.value, localNow({ ...env, nowMs: waiting.nowMs() }), ids, watch)
       : failed(read.error);
     return { idle: true, facts: last.facts };
   };
@@ -72,14 +76,13 @@ function failed(cause: string, advice = "'pcs status' shows what the cluster is 
   });
 }
 
-function outcomeIn(cib: Element, time: LocalTime, ids: ReadonlySet<string>): Outcome {
+function outcomeIn(cib: Element, time: LocalTime, ids: ReadonlySet<string>, watch: Watch): Outcome {
   const { down, awaitsAgent, working } = servicesDown(cib, time);
   const excused = down.length === 0 ? [] : heldBackByDisabled(cib, time);
   const listed = down.filter(({ id, parents, ofReplica }) => ids.has(ofReplica ? parents[0]! : id));
   const missing = listed.filter(({ id }) => !excused.includes(id));
   if (missing.length === 0) {
-    // To this watch no service is new, so only one with a health check is waited for.
-    const why = firstOf(new Watch(working).unproved(working, time.nowMs, ids));
+    const why = firstOf(watch.unproved(working, time.nowMs, ids));
     return why === null
       ? ok(listed.map(({ id }) => id))
       : { ...failed(`${why}.`), mayPass: true, facts: factsOf(working, "") };

@@ -5,13 +5,21 @@ import { err, ok } from "../../../internal/base/mod.ts";
 import { diffCib, LEASE_MS, loosenVersion } from "../../../internal/cib/mod.ts";
 import type { DrillSite } from "../../../internal/drill/mod.ts";
 import { judge } from "../../../internal/status/mod.ts";
-import { firstOf, objections, snapshotOf, withLock } from "../../../internal/work/mod.ts";
+import {
+  firstOf,
+  healthOf,
+  lostSince,
+  objections,
+  snapshotOf,
+  Watch,
+  withLock,
+} from "../../../internal/work/mod.ts";
 import { parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { drillAt } from "../../harness/planned-jobs.ts";
 import { fakeRunner } from "../../harness/runner.ts";
 import { Site } from "../../simulator/clients/site.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
-import { expectUnharmed, running, service, settle, status } from "../clusters.ts";
+import { expectUnharmed, running, service, settle, standby, status } from "../clusters.ts";
 
 /** The group prefers node2, so it goes back there as soon as the drill lets go. The first move is to node1. */
 function start() {
@@ -107,6 +115,7 @@ test.each(["interrupted", "killed"])(
 
 test.each<[string, (cluster: SimulatedCluster) => void]>([
   ["loses power", (cluster) => cluster.machine("node1").powerOff()],
+  ["goes into standby", (cluster) => standby(cluster, 1)],
   ["fails the start", (cluster) => cluster.world.script("node1/b/start", { rc: 1 })],
 ])("a dead drill does not delay the failover when its target %s", async (_, fault) => {
   const { cluster, starts, site } = start();
@@ -184,3 +193,41 @@ test.each(["broken", "unplugged"] as const)(
     expect(firstOf(objections(now, { kind: "drain", node: "node2" }))).toBeNull();
   },
 );
+
+test("a drill lets go at once when the service that it has moved is banned there", async () => {
+  const { cluster, starts, site } = start();
+  const input = '<rsc_location id="ban" rsc="shop" node="node1" score="-INFINITY"/>';
+  let bannedMs = 0;
+  const failure = await drillAt({
+    ...site,
+    async printOutages() {
+      cluster.cib("node1", { operation: "create", scope: "constraints", input });
+      bannedMs = site.nowMs();
+    },
+  });
+  settle(cluster);
+  expect([failure !== null, starts]).toEqual([true, ["node1", "node2"]]);
+  expect(site.nowMs() - bannedMs).toBeLessThan(10_000);
+});
+
+test("a drill that has stalled for longer than its lease says so", async () => {
+  const { cluster, site } = start();
+  const pause = (ms: number) => site.pause(isHeld(cluster) ? 2 * LEASE_MS : ms);
+  expect(await drillAt({ ...site, pause })).toContain("muster-drill was deleted");
+});
+
+test("an instance that does not pass its check is excused only if it failed before the job", async () => {
+  const { cluster, view } = new Site({ nodes: 2, isCloned: true, warmUpMs: 20_000 });
+  const look = async () => (await siteOn(cluster, "node1").look())!;
+  const before = await look();
+  cluster.machine("node2").shutDown();
+  cluster.run(20_000);
+  view.broken.add("node2");
+  cluster.machine("node2").startAgain();
+  cluster.run(40_000);
+  expect(firstOf(lostSince(healthOf(before), await look()))).toContain("has not passed its check");
+  cluster.run(300_000);
+  const { working } = await look();
+  expect(new Watch(before.working, 0).unproved(working, 0)).toHaveLength(1);
+  expect(new Watch(working).unproved(working, 0)).toEqual([]);
+});
