@@ -1,6 +1,6 @@
 /** What resources name or need on a node, and what else on a node would start them. */
 import { isTrue } from "../base/mod.ts";
-import { holdersOf } from "../cib/mod.ts";
+import { healthCheckOf, holdersOf } from "../cib/mod.ts";
 import { parametersOf, pathUses } from "./relations.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service } from "./services.ts";
 
@@ -70,7 +70,13 @@ export function needsOf(services: readonly Service[]): Need[] {
         ...(nic ? [{ resource: service.id, kind: "interface", name: nic } as const] : []),
       ];
     });
-  return [...paths, ...others];
+  const programs = services.flatMap(({ id, resource }): Need[] => {
+    const check = healthCheckOf(resource.xml);
+    return check?.ok && check.value.target.type === "program"
+      ? [{ resource: id, kind: "path", name: check.value.target.path }]
+      : [];
+  });
+  return [...paths, ...others, ...programs];
 }
 
 /** A rule can give each node its own value, such as the name of its interface. */

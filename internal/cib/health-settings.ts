@@ -72,6 +72,10 @@ export function parseCheckTarget(written: string): Result<CheckTarget> {
   if (text.length > LONGEST_CHECK) return err(`is longer than ${LONGEST_CHECK} characters`);
   if (new RegExp(`^${CHECK_FOLDER}/\\w[\\w.-]*$`).test(text))
     return ok({ type: "program", path: text });
+  if (text.startsWith("/"))
+    return err(
+      `cannot be run; copy the program to ${CHECK_FOLDER}/NAME on every node, and name it without arguments`,
+    );
   const url = /\s/.test(text) ? null : URL.parse(text);
   const type = (["http", "https", "tcp"] as const).find((each) => url?.protocol === `${each}:`);
   if (url === null || type === undefined) return err(`is not understood; ${FORMS}`);

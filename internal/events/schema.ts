@@ -97,6 +97,8 @@ const ClusterEvent = z.discriminatedUnion("kind", [
     node,
     state: text,
     miss: z.object({ code: z.enum(MISSES), detail: text }).optional(),
+    // For how long clients have already been without the service.
+    missedMs: z.number().optional(),
   }),
   event("ticket-changed", { ticket: text, from: text, to: text }),
   event("configuration-changed", { version: text, user: text, origin: text }),

@@ -262,7 +262,8 @@ function failure({ working, resource, node }: Spot, why: Message, anywhere: bool
       why: say("explain.failed-elsewhere", { why, resource: name, node: first.where.name }),
     };
   if (anywhere) return { ...cause, why };
-  if (scoreOf(working, node.attributes.get(`fail-count-${name}#start_0`), 0) >= INFINITY_SCORE)
+  const startFailures = scoreOf(working, node.attributes.get(`fail-count-${name}#start_0`), 0);
+  if (startFailures >= INFINITY_SCORE && !why.code.startsWith("explain.avoided"))
     return {
       ...cause,
       why: say("explain.start-is-fatal", { failure: withResult(say("explain.start-failed")) }),

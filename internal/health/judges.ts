@@ -153,11 +153,12 @@ export class ServiceJudge {
     const run = this.#run;
     if (run === null) return;
     if (run.sample?.state !== "failing") run.failingSinceMs = nowMs;
-    const wasAsked = run.sample?.state !== "unknown";
+    // Wrong answers during an outage may come from a back end, and say nothing about the warm-up.
+    const wasWarming = run.sample?.state !== "unknown" && !(this.#isOutage && run.hasAnswered);
     run.sample = sample;
     run.hasAnswered ||= sample.state === "passing" || isAnswer(sample.miss);
     if (sample.state !== "passing") return;
-    if (wasAsked && run.start !== null && nowMs - run.start.beganMs <= run.start.timeoutMs)
+    if (wasWarming && run.start !== null && nowMs - run.start.beganMs <= run.start.timeoutMs)
       this.#warmUpMs = Math.min(this.#warmUpMs ?? Infinity, nowMs - run.start.beganMs);
     Object.assign(run, { start: null, hasFailed: false });
     this.#cures.passed(true);

@@ -4,6 +4,7 @@ export { Neighbours } from "./neighbours.ts";
 export { parseReport, printReport, type Report, STATES } from "./report.ts";
 export {
   type Attempt,
+  missedForMs,
   NETWORK_NOTICE_MS,
   type Sample,
   Sampler,

@@ -13,6 +13,14 @@ const INCONCLUSIVE: Miss["code"][] = ["foreign-address", "bad-program", "cannot-
 /** The kernel is sure of these, so a second look is enough. */
 const CERTAIN: Miss["code"][] = ["no-interface", "no-carrier"];
 
+/** For how long a check has missed when it begins to fail. A network's check has no `timeoutMs` of its own. */
+export function missedForMs(
+  miss: Miss | undefined,
+  timeoutMs: number = NETWORK_TIMEOUT_MS,
+): number {
+  return miss && CERTAIN.includes(miss.code) ? TICK_MS : timeoutMs;
+}
+
 /** What a node wants checked again and again. `peers`: the other nodes' addresses on that network. */
 export type Watch =
   | ({ kind: "service"; resource: string } & HealthCheck)
@@ -88,7 +96,7 @@ export class Sampler {
     if (this.#askedAt === null) return;
     const waited = this.#tick - this.#askedAt;
     const { miss } = this.#last;
-    const limit = miss && CERTAIN.includes(miss.code) ? 1 : this.#timeoutTicks;
+    const limit = missedForMs(miss, this.#timeoutTicks * TICK_MS) / TICK_MS;
     if (waited >= limit || this.#told?.state === "failing") this.#report("failing");
     else if (miss || waited >= Math.floor(limit / 2)) this.#report("doubtful");
   }

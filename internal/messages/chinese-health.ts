@@ -33,7 +33,7 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "explain.tries-again": "集群将在 {seconds} 秒内再次尝试启动它。",
   "health-check-fails.text": "{subject} 正在运行，但未通过健康检查",
   "health-check-fails.next":
-    "请检查该服务、它的依赖以及 health-check 的值。如果重启和迁移都无效，集群会让它继续运行。",
+    "请检查该服务、它的依赖以及 health-check 的值。只要没有节点表现更好，集群会让它继续运行。",
   "health-check-fails-on.text": "{subject} 的一个实例未通过健康检查",
   "health-check-fails-on.next": "请检查该节点上的服务及其依赖。",
   "health-check-pending.text": "{subject} 已启动，但尚未通过健康检查",

@@ -35,7 +35,7 @@ export const ENGLISH_HEALTH = {
   "explain.tries-again": "The cluster tries to start it again within {seconds} seconds.",
   "health-check-fails.text": "{subject} runs, but fails its health check",
   "health-check-fails.next":
-    "Check the service, what it depends on, and the value of health-check. If a restart and a move do not help, the cluster leaves it running.",
+    "Check the service, what it depends on, and the value of health-check. As long as no node does better, the cluster leaves it running.",
   "health-check-fails-on.text": "An instance of {subject} fails its health check",
   "health-check-fails-on.next": "Check the service on that node, and what it depends on.",
   "health-check-pending.text": "{subject} has started, but has not passed its health check yet",
@@ -45,14 +45,14 @@ export const ENGLISH_HEALTH = {
   "check-unusable.next": "Correct the check; see 'muster help health-checks'.",
   "check-not-run.text": "Not every node makes the check of {subject}",
   "check-not-run.next": "Only cluster nodes with muster 0.5.0 or later make these checks.",
-  "network-lost.text": "The address {subject} is on a node that has lost its network",
+  "network-lost.text": "{subject} is on a node that has lost its network",
   "network-lost.next":
     "Check the cables, the switch and the gateway. The address moves as soon as a node that may run it has the network.",
-  "network-lost-on.text": "A node has lost the network of the address {subject}",
+  "network-lost-on.text": "A node has lost the network of {subject}",
   "network-lost-on.next": "Check the cable and the switch port of that node.",
-  "address-cut-off.text": "The address {subject} stays on a node whose link to its network is down",
+  "address-cut-off.text": "{subject} stays on a node whose link to its network is down",
   "address-cut-off.next": "Repair the link, or let the address follow its network.",
   "address-maybe-cut-off.text":
-    "Clients may not reach the address {subject}: a link in its network is down, and it is not known on which node",
+    "Clients may not reach {subject}: a link in its network is down, and it is not known on which node",
   "address-maybe-cut-off.next": "Repair the link, or let the address follow its network.",
 } as const;

@@ -39,6 +39,8 @@ export interface Gap extends Instance {
 
 /** An input that is taken this soon after an operation may not hold it yet. */
 const SETTLED_MS = 1_000;
+/** What a node stops this soon after a check has failed there is taken to have been useless since. */
+const CURE_MS = 15_000;
 const GOING_DOWN = new Set(["stop", "demote"]);
 const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
 
@@ -185,6 +187,8 @@ class Tracker {
   readonly #goingDown = new Map<string, string>();
   /** Where each resource has an operation of any kind under way. */
   readonly #busyOn = new Map<string, string>();
+  /** By node, the last check that has failed there and has not passed since. */
+  readonly #failedChecks = new Map<string, LineOf<"check-changed">>();
   readonly #guests: Snapshot["guests"];
   readonly #places: Facts["places"];
   readonly #hasBothSides: boolean;
@@ -213,6 +217,9 @@ class Tracker {
       role.nodes.delete(node);
     for (const promoted of [false, true])
       this.#weighDoubt(this.#service(resource, promoted), operation);
+    const check = this.#failedChecks.get(node);
+    if (task === "stop" && phase === "began" && check && atMs - check.atMs < CURE_MS)
+      this.#downByCheck(this.#service(resource, false), check);
     if (GOING_DOWN.has(task) || phase === "failed") {
       const ending = { how: "operation", operation } as const;
       if (task === "start" || task === "promote") this.#missFrom(operation);
@@ -262,15 +269,33 @@ class Tracker {
     const { resource, node, state } = line.event;
     const service = this.#service(resource, false);
     const { failing, nodes } = service;
+    if (state === "failing") this.#failedChecks.set(node, line);
+    if (state === "passing") this.#failedChecks.delete(node);
     if (state !== "failing") {
       const runs = failing.get(node);
       failing.delete(node);
       if (runs && state !== "stopped") this.up({ resource, node, promoted: false }, line.atMs);
     } else if (!failing.has(node)) {
       const runs = nodes.has(node);
-      this.#down(service, node, line.atMs, { how: "check", line });
+      this.#downByCheck(service, line);
       failing.set(node, runs);
     }
+  }
+
+  #downByCheck(service: Service, line: LineOf<"check-changed">): void {
+    const { node, missedMs = 0 } = line.event;
+    const fromMs = line.atMs - missedMs;
+    const last = this.gaps.findLast((gap) => gap.resource === service.resource && !gap.promoted);
+    const upMs = service.nodes.size === 1 ? service.nodes.get(node) : undefined;
+    // A start after which the check has never passed did not end the outage.
+    if (last?.ending.how === "check" && last.toMs === upMs && fromMs - upMs < SETTLED_MS) {
+      service.nodes.clear();
+      service.gap = Object.assign(last, { toMs: null, after: null });
+      return;
+    }
+    const others = service.failing.keys().filter((each) => service.failing.get(each));
+    const event = { ...line.event, node: [node, ...others].sort().join(", ") };
+    this.#down(service, node, fromMs, { how: "check", line: { ...line, event } });
   }
 
   engineStarted(node: string, atMs: number): void {
@@ -464,7 +489,8 @@ class Tracker {
         forgetNumbers(service, node);
       }
       if (instance !== undefined) service.numbered.set(instance, node);
-      if (service.gap !== null) Object.assign(service.gap, { toMs: atMs, after: node });
+      const { gap, failing } = service;
+      if (gap) Object.assign(gap, { toMs: atMs, after: failing.get(gap.node) ? gap.node : node });
       service.gap = null;
     }
   }

@@ -72,11 +72,13 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
     return earlier.some((each) => each.target === target || each.loss?.node === target);
   const first = earlier.find((each) => each.loss !== undefined || isQuorumLoss(each));
   if (isQuorumLoss(fault)) return first !== undefined;
+  // The addresses of one network are lost together, and the next node's fault is a new one.
+  const keys = message.code.endsWith("-check-failed") ? ["node"] : ["name", "resource"];
   if (loss === undefined)
     return earlier.some(
       (each) =>
         each.message.code === message.code &&
-        ["name", "resource"].every((key) => each.message.values[key] === message.values[key]),
+        keys.every((key) => each.message.values[key] === message.values[key]),
     );
   if (loss.message.code === "already-down" && earlier[0]!.message.code === "power-cut") return true;
   if (first !== undefined) return knownMs - first.knownMs <= TOGETHER_MS;

@@ -24,7 +24,7 @@ if ! getent passwd coroqnetd >/dev/null; then
     useradd --system --gid coroqnetd --home-dir /etc/corosync/qnetd --no-create-home \
         --shell /usr/sbin/nologin --comment "quorum device arbitrator" coroqnetd
 fi
-mkdir -p /etc/corosync/qnetd /etc/corosync/qdevice/net /etc/corosync/uidgid.d /etc/muster/rolling /etc/pacemaker /var/lib/corosync /var/lib/pacemaker /var/lib/pcsd \
+mkdir -p /etc/corosync/qnetd /etc/corosync/qdevice/net /etc/corosync/uidgid.d /etc/muster/health-checks /etc/muster/rolling /etc/pacemaker /var/lib/corosync /var/lib/pacemaker /var/lib/pcsd \
     /var/log/cluster /var/log/corosync /var/log/pacemaker /var/log/pcsd
 chmod 700 /var/lib/pcsd
 # The parent is root's first, so that hacluster cannot put a link where root is about to chown.

@@ -24,10 +24,11 @@ const RESOURCE_META: readonly Setting[] = [
   ...ofType("score", "clone-max clone-min clone-node-max promoted-max promoted-node-max"),
   ...ofType("score", "master-max master-node-max"),
   ...ofType("string", "container provides"),
-  ...ofType("boolean", "muster-watch muster-power-check follow-network"),
+  ...ofType("boolean", "muster-watch muster-power-check"),
+  ...ofType("switch", "follow-network"),
   ...ofType("check", "health-check"),
   ...ofType("duration", "health-check-timeout"),
-  ...ofType("score", "move-after-failures"),
+  ...ofType("count", "move-after-failures"),
 ];
 
 const OPERATION_META: readonly Setting[] = [
@@ -100,10 +101,10 @@ export function settingMistake(holder: string, name: string, value: string): str
   const settings = SETTINGS.get(holder) ?? [];
   const setting = settings.find((known) => known.name === name);
   if (setting === undefined) {
-    const meant = nearest(
-      name,
-      settings.map((known) => known.name),
-    );
+    const names = settings.map((known) => known.name);
+    const isCheck = name === "check" && parseCheckTarget(value).ok;
+    const meant = nearest(isCheck ? "healthcheck" : name, names);
+    if (meant === null && name.startsWith("health-check-")) return `the cluster ignores '${name}'`;
     return meant === null ? null : `the cluster ignores '${name}', did you mean '${meant}'?`;
   }
   const mistake = value === "" || OLD_VALUES.test(value) ? null : valueMistake(setting, value);
@@ -126,6 +127,10 @@ function valueMistake({ type, values }: Setting, value: string): string | null {
   if (type === "duration" || type === "timeout") return timeMistake(value);
   const target = type === "check" ? parseCheckTarget(value) : null;
   if (target?.ok === false) return target.error;
+  if (type === "switch" && parseBoolean(value) === null)
+    return "is not understood; write true or false";
+  if (type === "count" && !/^(\d+|INFINITY)$/.test(value))
+    return "is not understood; write a whole number";
   if (type === "boolean" && parseBoolean(value) === null)
     return slipOf(value, ["true", "false", "off"]);
   if (type === "score" && parseScore(value) === null)

@@ -1,9 +1,9 @@
 /** Changes of the status that can make the scheduler stop a service although nothing has failed. */
 
 import { isTrue } from "../../base/mod.ts";
-import { parseCheckAttribute, statesOf } from "../../cib/mod.ts";
+import { healthCheckOf, parseCheckAttribute, statesOf } from "../../cib/mod.ts";
 import type { ClusterEvent, EventOf } from "../../events/mod.ts";
-import { parseReport } from "../../health/mod.ts";
+import { missedForMs, parseReport } from "../../health/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 type AttributeChange = EventOf<"attribute-changed">;
@@ -29,7 +29,7 @@ function* attributeChanges(
 export function* attributeEvents(before: Element, after: Element): Iterable<ClusterEvent> {
   let inRules: Set<string | null> | undefined;
   for (const [change, isLast] of attributeChanges(before, after)) {
-    yield* checkEvents(change);
+    yield* checkEvents(change, after);
     if (isLast) continue;
     const { name, from, to } = change;
     inRules ??= attributesInRules(after);
@@ -40,11 +40,14 @@ export function* attributeEvents(before: Element, after: Element): Iterable<Clus
   }
 }
 
-function checkEvents({ node, name, from, to }: AttributeChange): ClusterEvent[] {
+function checkEvents({ node, name, from, to }: AttributeChange, cib: Element): ClusterEvent[] {
   const of = parseCheckAttribute(name);
   if (!of?.isReport) return [];
   const { state, miss } = parseReport(to ?? "");
   if ((state === "failing") === (parseReport(from ?? "").state === "failing")) return [];
+  const primitive = cib.first("configuration")?.byId(of.resource, "primitive");
+  const check = primitive && of.kind === "service" ? healthCheckOf(primitive) : null;
+  const missedMs = missedForMs(miss, check?.ok ? check.value.timeoutMs : undefined);
   return [
     {
       kind: "check-changed",
@@ -53,6 +56,7 @@ function checkEvents({ node, name, from, to }: AttributeChange): ClusterEvent[] 
       node,
       state,
       ...(miss && { miss }),
+      ...(state === "failing" && { missedMs }),
     },
   ];
 }

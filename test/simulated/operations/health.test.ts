@@ -1,9 +1,12 @@
 import { describe, expect, test } from "bun:test";
+import { settingMistake } from "../../../internal/cib/mistakes/settings.ts";
 import { explainResource, explanationText } from "../../../internal/explain/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
+import { incidentsOf } from "../../../internal/timeline/mod.ts";
 import { simulateClients } from "../../simulator/clients/run.ts";
 import { Site } from "../../simulator/clients/site.ts";
 import { meta } from "../../simulator/configuration.ts";
+import { Files } from "../../simulator/reports/files.ts";
 import { setProperty, standby, status } from "../clusters.ts";
 
 const UNTOUCHED = { downMs: 0, starts: 0, moves: 0 };
@@ -223,4 +226,65 @@ test("a service that hung during maintenance mode, when no monitor runs, is rest
   site.cluster.world.script("*/web/monitor", { takesMs: 2_000 });
   setProperty(site.cluster, "maintenance-mode", "false");
   expect(site.watch(60_000).downMs).toBeLessThan(3_000);
+});
+
+test("the time for which a back end was dead is not taken for the service's warm-up", () => {
+  const site = new Site();
+  for (const node of site.nodes) site.view.broken.add(node);
+  site.watch(70_000);
+  site.view.repair();
+  site.watch(30_000);
+  site.view.broken.add(site.holder);
+  expect(site.watch(15_000).starts).toBeGreaterThan(0);
+});
+
+describe.each([false, true])(
+  "the incidents tell what the client saw; with a clone: %p",
+  (isCloned) => {
+    function recorded() {
+      const site = new Site({ isCloned });
+      const machine = site.cluster.machine("node3");
+      const files = new Files(machine);
+      machine.onEffect = (effect) => files.take(effect);
+      // The files begin with a start of the engine, as real ones do.
+      machine.shutDown();
+      site.watch(20_000);
+      machine.startAgain();
+      site.watch(90_000);
+      return { site, incidents: () => incidentsOf(files.facts(), 0) };
+    }
+
+    test.each(["hung", "broken", "unplugged", "all broken"] as const)("%s", (fault) => {
+      const { site, incidents } = recorded();
+      if (fault === "all broken") for (const node of site.nodes) site.view.broken.add(node);
+      else site.view[fault].add(site.holder);
+      const { downMs } = site.watch(40_000);
+      site.view.repair();
+      site.watch(10_000);
+      expect(incidents()).toHaveLength(1);
+      const { absences, remedy } = incidents()[0]!;
+      expect(absences).toMatchObject([{ times: 1 }]);
+      expect(absences[0]!.toMs! - absences[0]!.fromMs - downMs).toBeWithin(-1_100, 1_100);
+      expect(remedy.join()).not.toContain("incident save");
+    });
+
+    test("faults in a row keep their own causes", () => {
+      const { site, incidents } = recorded();
+      for (let round = 0; round < 2; round++) {
+        site.view.unplugged.add(site.holder);
+        site.watch(15_000);
+      }
+      expect(incidents()).toHaveLength(2);
+    });
+  },
+);
+
+test.each([
+  ["check", "http://localhost/", "did you mean 'health-check'"],
+  ["health-check-interval", "5s", "ignores"],
+  ["follow-network", "eth0", "true or false"],
+  ["move-after-failures", "three", "a whole number"],
+  ["health-check", "/etc/keepalived/chk.sh", "copy"],
+])("%s=%s is named as a mistake", (name, value, advice) => {
+  expect(settingMistake("primitive", name, value)).toContain(advice);
 });
