@@ -1,5 +1,6 @@
 import type { AvoidMark } from "../cib/mod.ts";
 import type { Miss } from "../events/mod.ts";
+import type { Report } from "./report.ts";
 
 /** The first pause before a service that hangs again is restarted again. It doubles each time. */
 const HANG_PAUSE_MS = { first: 15_000, longest: 3_600_000 };
@@ -13,6 +14,8 @@ export class Cures {
   #stage: "unproven" | "fresh" | "moved" | "returned" = "unproven";
   #newest: (AvoidMark & { node: string }) | undefined;
   #hasPassedHere = false;
+  /** The member on which the check has passed last. */
+  #lastWell: string | undefined;
   /** Why the service was restarted here. */
   restartedFor: Miss | undefined;
   /** A further restart of a service that hangs has to wait until then. */
@@ -36,6 +39,11 @@ export class Cures {
     this.#hangPauseMs = HANG_PAUSE_MS.first;
   }
 
+  heard(reports: ReadonlyMap<string, Report>): void {
+    if (!reports.has(this.#lastWell ?? "")) this.#lastWell = undefined;
+    for (const [node, { state }] of reports) if (state === "passing") this.#lastWell = node;
+  }
+
   follow(marks: ReadonlyMap<string, AvoidMark>): void {
     for (const [node, mark] of marks) {
       if (mark.serial <= (this.#newest?.serial ?? 0)) continue;
@@ -54,7 +62,8 @@ export class Cures {
   /** Uses up the next move, and returns the mark that asks for it. */
   takeMove(self: string): AvoidMark | null {
     const serial = (this.#newest?.serial ?? 0) + 1;
-    const backTo = this.#stage === "moved" ? this.#newest!.node : undefined;
+    const home = (this.#lastWell ?? self) === self ? this.#newest?.node : this.#lastWell;
+    const backTo = this.#stage === "moved" ? home : undefined;
     if (this.#stage !== "fresh" && (backTo ?? self) === self) return null;
     this.follow(new Map([[self, { serial, backTo }]]));
     return { serial, backTo };

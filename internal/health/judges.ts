@@ -190,6 +190,7 @@ export class ServiceJudge {
   #learn({ nowMs, reports, avoided, mayCure }: Circumstances, time: Deadlines): void {
     const news = this.#comparison.update(reports, nowMs);
     if (news.includes("passing")) this.#cures.passed(false);
+    this.#cures.heard(reports);
     this.#cures.follow(avoided);
     if (news.includes("failing")) this.#isOutage = true;
     if (reports.values().some(({ state }) => state === "passing")) this.#isOutage = false;

@@ -288,3 +288,15 @@ test.each([
 ])("%s=%s is named as a mistake", (name, value, advice) => {
   expect(settingMistake("primitive", name, value)).toContain(advice);
 });
+
+test("a service that was moved to broken spare nodes goes back to where it last passed", () => {
+  const site = new Site();
+  const home = site.holder;
+  for (const node of site.nodes) if (node !== home) site.view.broken.add(node);
+  const input = `<rsc_location id="ban" rsc="site" node="${home}" score="-INFINITY"/>`;
+  site.cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  site.watch(110_000);
+  site.cluster.cib("node1", { operation: "delete", scope: "constraints", input });
+  site.watch(110_000);
+  expect(site.holder).toBe(home);
+});
