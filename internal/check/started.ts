@@ -1,6 +1,12 @@
 import type { LocalTime } from "../base/mod.ts";
-import { statesOf } from "../cib/mod.ts";
-import { awaitedAttributes, ClusterCopy, DRBD_IN_SYNC, healthyValue } from "../forecast/mod.ts";
+import { reportAttribute, statesOf } from "../cib/mod.ts";
+import {
+  awaitedAttributes,
+  ClusterCopy,
+  checkReportsOf,
+  DRBD_IN_SYNC,
+  healthyValue,
+} from "../forecast/mod.ts";
 import { primitivesOf } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
@@ -24,6 +30,9 @@ export function startedCluster(cib: Element, time: LocalTime): Element {
   for (const node of copy.settle().nodes)
     for (const name of awaitedAttributes(node))
       copy.setAttribute(node.name, name, healthyValue(node, name));
-  copy.settle();
+  const working = copy.settle();
+  for (const resource of working.resources.flatMap(primitivesOf))
+    for (const { node, check, miss } of checkReportsOf(working, resource))
+      if (!miss) copy.setAttribute(node, reportAttribute(check, resource.configId), "passing");
   return copy.cib;
 }
