@@ -60,6 +60,8 @@ export class Drill {
   #fenced: string | undefined;
   /** The target of a move that must be finished. Letting go earlier would turn a half-made switchover back. */
   #target: string | null = null;
+  /** What was last printed about a check that has not passed. */
+  #unhealthy: string | null = null;
 
   constructor(site: DrillSite, before: Snapshot, lock: Lock) {
     this.#site = site;
@@ -174,8 +176,17 @@ export class Drill {
     loop?: typeof untilChecked,
   ): Promise<Snapshot> {
     const watch = new Watch(start.working);
-    const unproved: Lacks = ({ working }) =>
-      firstOf(watch.unproved(working, this.#site.elapsedMs()));
+    const begunMs = this.#site.elapsedMs();
+    const unproved: Lacks = ({ working }) => {
+      const all = watch.unproved(working, this.#site.elapsedMs());
+      const unhealthy = firstOf(all.filter(({ code }) => code === "work.not-healthy"));
+      const seconds = Math.round((this.#site.elapsedMs() - begunMs) / 1000);
+      // The outage that was printed has ended with the start, but clients may have to wait longer.
+      if (unhealthy !== this.#unhealthy)
+        this.#site.print(`  ${unhealthy ?? `the check passed after another ${seconds} s`}`);
+      this.#unhealthy = unhealthy;
+      return unhealthy ?? firstOf(all);
+    };
     const both: Lacks = (now) => {
       const lacking = lacks(now);
       return unproved(now) ?? lacking;

@@ -40,7 +40,8 @@ export function summaryLines(run: Run | null, facts: Facts): string[] {
     left.push(
       `The script '${run.script}' may still be running on ${node}. Leave that node alone until 'systemctl is-active muster-rolling' there says 'inactive'.`,
     );
-  if (state === "cancelled") return [`${title} was cancelled.`, ...left];
+  if (state === "cancelled")
+    return [`${title} was cancelled${reason && ` after a failure: ${reason}`}.`, ...left];
   const look = isUp(facts, node)
     ? `See 'muster status', and 'journalctl -u muster-rolling' on ${node}.`
     : `Bring ${node} back into the cluster.`;

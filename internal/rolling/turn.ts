@@ -100,7 +100,12 @@ class Turn {
       await changeRun(
         this.#machine,
         this.#run,
-        (run) => ({ ...run, state: "stopped", reason, step: returns ? run.step : "check" }),
+        (run) => ({
+          ...run,
+          state: run.state === "cancelling" ? "cancelled" : "stopped",
+          reason,
+          step: returns ? run.step : "check",
+        }),
         this.#returnsOnFailure ? this.#standby(false) : undefined,
       );
     }
@@ -219,10 +224,10 @@ class Turn {
       return lacks(now);
     };
     const withinMs = 1000 * this.#run.wait + WATCH_MS;
+    const begunMs = this.#machine.elapsedMs();
     const met = await loop(this.#machine, guarded, { withinMs, ...patience });
     if (met.ok) return met.value;
-    throw new TurnFailure(
-      "withinMs" in patience ? met.error : `after ${this.#run.wait} s, ${met.error}`,
-    );
+    const seconds = Math.round((this.#machine.elapsedMs() - begunMs) / 1000);
+    throw new TurnFailure("withinMs" in patience ? met.error : `after ${seconds} s, ${met.error}`);
   }
 }

@@ -72,6 +72,14 @@ export function* doubtsOf(
     .filter((id) => ids.includes(id));
   if (assumed.length > 0)
     yield `Whether clients can use ${[...new Set(assumed)].join(", ")}: without a health check, muster only watches for a failure for ${WATCH_MS / 1000} s on each node.`;
+  const single = facts.resources.flatMap(({ id, checks = [] }) =>
+    ids.includes(id) && checks.filter(({ check }) => check === "service").length === 1 ? id : [],
+  );
+  if (single.length > 0)
+    yield `Whether ${single.join(", ")} will pass the health check on another node. If not, clients wait for the start timeout before the cluster moves on.`;
+  for (const { kind, text, resources } of checked)
+    if (kind === "service-file-differs" && resources.some((id) => ids.includes(id)))
+      yield `Whether this difference is harmless: ${text}.`;
   for (const { id, agent, replicas = [] } of facts.resources) {
     if (replicas.length === 0 || !ids.includes(id)) continue;
     yield replicas.some(({ state }) => state === "unknown")

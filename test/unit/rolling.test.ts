@@ -333,3 +333,12 @@ test("a cancelled run finishes its node", async () => {
   expect(await site.run()).toMatchObject({ state: "cancelled", done: ["node2"] });
   expect([site.stopped, site.standby]).toEqual([["node2"], []]);
 });
+
+test("a cancelled run stays cancelled when its last turn fails", async () => {
+  const site = new Site();
+  site.script = () => writeRun(site.copy.cib, cancelled(readRun(site.copy.cib)!)) ?? "exit code 1";
+  expect(await site.run()).toMatchObject({
+    state: "cancelled",
+    reason: expect.stringContaining("exit code 1"),
+  });
+});

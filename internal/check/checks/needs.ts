@@ -73,6 +73,7 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
     id: "service-file-differs",
     title: "a service's configuration file that differs between its nodes",
     severity: "warning",
+    trait: "incidental",
     effect: say("service-file-differs.effect"),
     next: say("service-file-differs.next"),
     *find(cluster) {

@@ -172,7 +172,11 @@ test("a drill waits for a health check on each node, and fails where that never 
   cluster.world.listeners.push(
     ({ resource, node, atMs }) => resource === "web" && view.isServed(atMs) && served.add(node),
   );
-  expect(await drillAt(siteOn(cluster, "node3"))).toBeNull();
+  const lines: string[] = [];
+  expect(
+    await drillAt({ ...siteOn(cluster, "node3"), print: (line) => lines.push(line) }),
+  ).toBeNull();
+  expect(lines.join()).toMatch(/has not passed its check.*passed after another 6\d s/);
   expect([...served].sort()).toEqual(nodes);
   view.broken.add(nodes.find((node) => node !== holder)!);
   expect(await drillAt(siteOn(cluster, "node3"))).toContain("HTTP status 503");
