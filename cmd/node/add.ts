@@ -1,5 +1,7 @@
 /** `muster node add`: examines a blank machine as `muster init` does, and makes it a node of the running cluster. */
+
 import { shell, votesNeeded } from "../../internal/base/mod.ts";
+import { propertiesAt } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
 import {
@@ -108,14 +110,14 @@ export async function add(words: string[]): Promise<number> {
 }
 
 function* clusterProblems(
-  { now, conf, self }: Members,
+  { now, conf, self, fencing: { kind } }: Members,
   { name, addresses }: Wishes["nodes"][number],
 ): Generator<Problem> {
   const { cib, votes, working } = now;
   if (conf.nodes.some((node) => node.name?.toLowerCase() === name.toLowerCase())) {
     yield [
       `${name} is a node already.`,
-      `Start it with '${shell`pcs cluster start ${name}`}'. After an interrupted 'muster node add', remove it and add it again.`,
+      `If a 'muster node add' was interrupted, run '${shell`muster node remove ${name}`}', and add it again. Otherwise, '${shell`pcs cluster start ${name}`}' starts it.`,
     ];
     return;
   }
@@ -132,6 +134,12 @@ function* clusterProblems(
     yield [
       `The cluster would have no quorum until ${name} has started, and would stop its services.`,
       "First bring back the nodes or the arbitrator that are away, or remove a node that is gone for good.",
+    ];
+  const canTie = conf.nodes.length % 2 === 1 && !conf.quorum.device && !conf.quorum.autoTieBreaker;
+  if (kind === "watchdog" && canTie && !propertiesAt(cib, working.now).get("watchdog-lease"))
+    yield [
+      "An even number of nodes that fence by watchdog needs leases, or a tie breaker that only a stopped cluster can get.",
+      "First run 'pcs property set watchdog-lease=true', which stops no service.",
     ];
   const fencing = readConfiguration(
     cib,

@@ -88,6 +88,9 @@ async function growAndShrink({ nodes }: Cluster): Promise<void> {
     );
     shown("muster drill --fence node2 --prove-watchdog --yes");
     must("node1", "pcs quorum device remove");
+    shown("echo lab | muster node add node4 --yes");
+    await online(nodes);
+    shown("muster node remove node4 --yes");
     ensure(
       !on("node1", "muster node remove node3 --yes").ok,
       "a pair was left without an arbitrator",

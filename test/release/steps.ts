@@ -97,6 +97,10 @@ const ON_THE_HOST: Step[] = [
     command: `npm run --silent sim -- --all-modes --seeds 100 --from ${FIRST_SEED}`,
   },
   {
+    name: "client-simulation",
+    command: `npm run --silent sim -- --clients --seeds 50 --from ${FIRST_SEED}`,
+  },
+  {
     name: "watchdog-simulation",
     command: `npm run --silent sim -- --watchdogs --seeds 50 --from ${FIRST_SEED}`,
   },
@@ -126,6 +130,7 @@ const ON_DEBIAN_13: Step[] = [
   inLab("guides", "manual local three-nodes two-nodes"),
   inLab("faults", "faults local"),
   inLab("init", "init local"),
+  inLab("health", "health local ignores-its-stop wrong-url switch-restart ipv6"),
   inLab("growth", "watchdog-life local grow-and-shrink"),
   inLab("database", "database local database"),
   inLab("rolling", "rolling"),

@@ -29,8 +29,10 @@ export function moveNode(
     for (const [at, link] of linksOf(conf).entries())
       setLinkAddresses(conf, link, new Map([[name, addresses[at]!]]));
     await requireStartable(context, conf);
+    const others = namesIn(context, conf).filter((other) => other !== name);
+    const peers = await reachable(context, others, false);
     await env.nodes.remember(new Map([[name, host]]), []);
-    await shareKnownHosts(context, [node], await reachable(context, namesIn(context, conf), false));
+    await shareKnownHosts(context, [node], [...peers, node]);
     await stopNodes(context, [name]);
     await writeCorosyncConf(context, conf);
     await clusterStart(context, [name], new Options(new Map([["--wait", null]])));
