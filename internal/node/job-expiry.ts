@@ -60,7 +60,9 @@ function faultsOf(cib: Element, node: string): string[] {
     ...[state.first("transient_attributes"), nodes?.child("node", state.id)]
       .flatMap((holder) => holder?.descendants("nvpair") ?? [])
       .map((pair) => `${pair.get("name")}=${pair.get("value")}`)
-      .filter((pair) => /^(fail-count-.*|shutdown)=[^0]|^#avoid-|^standby=(on|[ty1])/i.test(pair)),
+      .filter((pair) =>
+        /^(fail-count-.*|shutdown)=[^0]|^#check-.*=failing|^standby=(on|[ty1])/i.test(pair),
+      ),
   ]);
 }
 

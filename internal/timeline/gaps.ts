@@ -187,7 +187,7 @@ class Tracker {
   readonly #goingDown = new Map<string, string>();
   /** Where each resource has an operation of any kind under way. */
   readonly #busyOn = new Map<string, string>();
-  /** By node, the last check that has failed there and has not passed since. */
+  /** By node, the last check that has failed there unless it has passed or its resource was restarted since. */
   readonly #failedChecks = new Map<string, LineOf<"check-changed">>();
   readonly #guests: Snapshot["guests"];
   readonly #places: Facts["places"];
@@ -218,6 +218,7 @@ class Tracker {
     for (const promoted of [false, true])
       this.#weighDoubt(this.#service(resource, promoted), operation);
     const check = this.#failedChecks.get(node);
+    if (task === "start" && check?.event.resource === resource) this.#failedChecks.delete(node);
     if (task === "stop" && phase === "began" && check && atMs - check.atMs < CURE_MS)
       this.#downByCheck(this.#service(resource, false), check);
     if (GOING_DOWN.has(task) || phase === "failed") {
@@ -490,7 +491,9 @@ class Tracker {
       }
       if (instance !== undefined) service.numbered.set(instance, node);
       const { gap, failing } = service;
-      if (gap) Object.assign(gap, { toMs: atMs, after: failing.get(gap.node) ? gap.node : node });
+      // All instances of a clone have failed their checks, and none has moved.
+      if (gap && failing.get(gap.node)) gap.node = node;
+      if (gap) Object.assign(gap, { toMs: atMs, after: node });
       service.gap = null;
     }
   }

@@ -73,13 +73,11 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
   const first = earlier.find((each) => each.loss !== undefined || isQuorumLoss(each));
   if (isQuorumLoss(fault)) return first !== undefined;
   // The addresses of one network are lost together, and the next node's fault is a new one.
-  const keys = message.code.endsWith("-check-failed") ? ["node"] : ["name", "resource"];
-  if (loss === undefined)
-    return earlier.some(
-      (each) =>
-        each.message.code === message.code &&
-        keys.every((key) => each.message.values[key] === message.values[key]),
-    );
+  const keys = message.code === "network-check-failed" ? ["node"] : ["name", "resource"];
+  if (message.code === "service-check-failed") keys.push("why");
+  const keyOf = ({ code, values }: Message): string =>
+    JSON.stringify([code, keys.map((key) => values[key])]);
+  if (loss === undefined) return earlier.some((each) => keyOf(each.message) === keyOf(message));
   if (loss.message.code === "already-down" && earlier[0]!.message.code === "power-cut") return true;
   if (first !== undefined) return knownMs - first.knownMs <= TOGETHER_MS;
   return earlier.some(

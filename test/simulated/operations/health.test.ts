@@ -268,6 +268,26 @@ describe.each([false, true])(
       expect(remedy.join()).not.toContain("incident save");
     });
 
+    if (!isCloned)
+      test("a move after the cure is no part of the outage", () => {
+        const { site, incidents } = recorded();
+        site.view.hung.add(site.holder);
+        site.watch(14_000);
+        standby(site.cluster, Number(site.holder.at(-1)));
+        site.watch(10_000);
+        expect(incidents()).toMatchObject([{ absences: [{ service: "web" }] }]);
+      });
+
+    if (isCloned)
+      test("a back end that returns for one node only is one incident", () => {
+        const { site, incidents } = recorded();
+        for (const node of site.nodes) site.view.broken.add(node);
+        site.watch(20_000);
+        site.view.broken.delete("node1");
+        site.watch(20_000);
+        expect(incidents().map(({ absences }) => absences[0]!.after)).toEqual(["node1"]);
+      });
+
     test("faults in a row keep their own causes", () => {
       const { site, incidents } = recorded();
       for (let round = 0; round < 2; round++) {

@@ -18,6 +18,7 @@ import { parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { drillAt } from "../../harness/planned-jobs.ts";
 import { fakeRunner } from "../../harness/runner.ts";
 import { Site } from "../../simulator/clients/site.ts";
+import { meta, monitor, nvpair, primitive } from "../../simulator/configuration.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
 import { expectUnharmed, running, service, settle, standby, status } from "../clusters.ts";
 
@@ -234,4 +235,25 @@ test("an instance that does not pass its check is excused only if it failed befo
   const { working } = await look();
   expect(new Watch(before.working, 0).unproved(working, 0)).toHaveLength(1);
   expect(new Watch(working).unproved(working, 0)).toEqual([]);
+});
+
+test("a health check that pauses for a promotion does not end a drill", async () => {
+  const monitors = monitor("db", "7s", "Promoted") + monitor("db", "11s", "Unpromoted");
+  const db = primitive(
+    "db",
+    monitors,
+    meta("db", { "health-check": "http://localhost/" }),
+    "Stateful",
+  );
+  const cluster = running({
+    resources: `<clone id="dbs">${meta("dbs", { promotable: "true" })}${db}</clone>`,
+  });
+  cluster.world.clones.add("db");
+  for (const id of [1, 2, 3]) {
+    const input = `<node id="${id}"><instance_attributes id="n${id}">${nvpair(`n${id}`, "master-db", "10")}</instance_attributes></node>`;
+    cluster.cib("node1", { operation: "modify", scope: "nodes", input });
+  }
+  cluster.run(30_000);
+  cluster.world.script("*/db/promote", { takesMs: 2_000 });
+  expect(await drillAt(siteOn(cluster, "node3"))).toBeNull();
 });
