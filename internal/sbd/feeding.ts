@@ -53,7 +53,7 @@ function byCluster({ nowMs, disks, report }: FeedingFacts): Feeding {
       reason:
         report.doubt === undefined
           ? "this node has no quorum or is being fenced"
-          : `this node has lost quorum, and ${report.doubt}`,
+          : `this node cannot confirm its quorum, and ${report.doubt}`,
     };
   return { feed: true, basis: "cluster", atMs: Math.min(nowMs, report.atMs) };
 }

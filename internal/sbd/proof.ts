@@ -18,14 +18,14 @@ export function proofIn(attribute: string | null | undefined): WatchdogProof | n
   return WatchdogProof.safeParse(Number(attribute) || attribute).data ?? null;
 }
 
-/** How long to wait for a node that was lost with so much of its lease left. An unproven watchdog gets at least `fullMs`. */
+/** How long to wait for a node that was lost with so much of its lease left. An unproven watchdog may need twice its timeout, and gets at least `fullMs`. */
 export function waitAfterLossMs(
   leftMs: number,
   proof: WatchdogProof | null,
   { watchdogMs, fullMs }: { watchdogMs: number; fullMs: number },
 ): number {
   const feedsMs = Math.max(0, leftMs) + REPORT_VALID_MS;
-  return typeof proof === "number" ? feedsMs + proof : Math.max(feedsMs + watchdogMs, fullMs);
+  return typeof proof === "number" ? feedsMs + proof : Math.max(feedsMs + 2 * watchdogMs, fullMs);
 }
 
 /** A test counts only for the same machine and device. */

@@ -110,7 +110,8 @@ export function resetWithinMs(
 
 /**
  * For how long after its token last came round a node may run services. That covers the forming of a new ring
- * and the arbitrator's decision. Together with the watchdog's timeout, it covers a second loss meanwhile.
+ * and the arbitrator's decision. Together with the watchdog's timeout, it covers a second loss meanwhile, or a
+ * one-way loss, after which the nodes need up to three rounds of `consensus` to agree on who is out.
  */
 export function leaseMs(
   watchdogMs: number,
@@ -118,7 +119,8 @@ export function leaseMs(
 ): number {
   const formingMs = tokenMs + consensusMs;
   const spareMs = 2000 * MARGIN;
-  return Math.max(spareMs, formingMs + deviceSyncMs, 2 * formingMs + spareMs - watchdogMs);
+  const slowestMs = 2 * formingMs + consensusMs + deviceSyncMs;
+  return Math.max(spareMs, formingMs + deviceSyncMs, slowestMs + spareMs - watchdogMs);
 }
 
 /**

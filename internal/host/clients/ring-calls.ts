@@ -30,8 +30,8 @@ interface RingCalls {
   reload: [None, string[] | null];
   "reopen-logs": [None, null];
   kill: [{ nodeId: number; reason?: string | undefined }, null];
-  /** False if that silence is over. */
   contact: [{ leaving: number[] }, RingContact];
+  /** False if that silence is over. */
   "known-dead": [Silence, boolean];
   shutdown: [{ force?: boolean | undefined }, null];
 }

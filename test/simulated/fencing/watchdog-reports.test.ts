@@ -49,7 +49,7 @@ test("a node that was reset says why, and the others give the outage", () => {
     site.cluster.run(40_000);
   });
   expect(own).toStartWith(
-    "the watchdog reset node1: this node has lost quorum, and app has not stopped",
+    "the watchdog reset node1: this node cannot confirm its quorum, and app has not stopped",
   );
   expect(other).toMatch(/^node1 stopped answering.*app was down for/);
 });
