@@ -61,7 +61,8 @@ export function lostChanges(
     ...(nodeDown || left ? { inCcm: 0 } : {}),
     crmd: 0,
     join: "down" as const,
-    ...(orderly ? { expected: "down" as const } : {}),
+    // An engine that has not joined was not let go, and may be expected again by now.
+    ...(orderly && !isZero(state.get("crmd")) ? { expected: "down" as const } : {}),
   };
   const input = nodeStateUpdate(node, lost, "peer_update_callback");
   return [

@@ -229,6 +229,11 @@ export class FencerAdapter {
     this.#unrecorded.delete(node);
   }
 
+  /** Those nodes may have returned to another side since. */
+  forgetUnrecorded(): void {
+    this.#unrecorded.clear();
+  }
+
   /** This node became DC: fencing that the one before could not record any more. */
   recordFencing(): void {
     for (const [target, action] of this.#unrecorded) {

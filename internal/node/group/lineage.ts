@@ -37,7 +37,7 @@ export const lineageSchema = z.object({
 });
 export type Lineage = z.output<typeof lineageSchema>;
 
-/** `run` identifies the engine's process, from its start to its end. */
+/** `run` identifies the engine's process, from its start until it ends or has outlived its quorum. */
 export const offeredLineage = lineageSchema.extend({ run: z.string() });
 type OfferedLineage = z.output<typeof offeredLineage>;
 
@@ -60,7 +60,8 @@ interface Member {
  *   configuration was changed after the fencing. This counts only while this side stays in charge.
  */
 export class LineageKeeper {
-  readonly #run: string;
+  readonly #firstRun: string;
+  #runs = 1;
   #writer: string | null;
   #periods: Period[];
   #fenced: FencedNode[];
@@ -70,10 +71,20 @@ export class LineageKeeper {
   readonly #losingAtChange = new Set<string>();
 
   constructor(stored: Lineage, run: string) {
-    this.#run = run;
+    this.#firstRun = run;
     this.#writer = stored.writer;
     this.#periods = stored.periods;
     this.#fenced = stored.fenced;
+  }
+
+  get #run(): string {
+    return this.#runs === 1 ? this.#firstRun : `${this.#firstRun}:${this.#runs}`;
+  }
+
+  /** As after a boot, the copy keeps its `writer`. */
+  beginRun(): void {
+    for (const [name, run] of this.#followed) if (run === this.#run) this.#followed.delete(name);
+    this.#runs += 1;
   }
 
   /** A node can boot and join before its fence device has answered, so a pending fencing counts too. */

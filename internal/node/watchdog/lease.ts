@@ -1,11 +1,12 @@
 import { ExitCode } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
-import { findNodeState } from "../../controller/mod.ts";
+import { findNodeState, nodeStateUpdate } from "../../controller/mod.ts";
 import type { RingContact } from "../../ports/mod.ts";
 import { LEASE_ATTRIBUTE, leaseMs, PROOF_ATTRIBUTE } from "../../sbd/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { doubtOf, resourceOptions } from "./doubt.ts";
+import { Lapse } from "./lapse.ts";
 
 /** A question that the ring has not answered within this time is asked again. */
 const ANSWER_MS = 2_000;
@@ -16,6 +17,7 @@ export class Lease {
   /** Until then, this node's ring is known to have been whole and quorate. */
   confirmedMs = -Infinity;
   readonly #parts: Parts;
+  readonly #lapse: Lapse;
   #isConfigured = false;
   /** With `two_node`, both sides of a split have quorum. */
   #isExclusive = true;
@@ -28,6 +30,7 @@ export class Lease {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#lapse = new Lapse(parts);
   }
 
   /** This node is fenced by its watchdog alone, and its ring and all its peers know these rules. */
@@ -87,13 +90,15 @@ export class Lease {
       if (knowsLease) this.#olderNodes.delete(nodeId);
       else this.#olderNodes.add(nodeId);
     if (watchdog === null || fencer.watchdogWaitMs(options.nodeName) === null) return true;
-    const { run } = group.lineage.offered();
-    // The lineage names this very engine, but also while its fencing is only pending.
-    const wasFenced =
-      offers.values().some(({ lineage }) => lineage?.fenced.some((each) => each.run === run)) &&
-      findNodeState(cib, String(options.nodeId))?.get("expected") === "down";
+    const records = [...offers.values()].flatMap(({ lineage }) => lineage?.fenced ?? []);
+    // The lineage names this very run, but also while its fencing is only pending.
+    const wasFenced = (nodeId: number): boolean =>
+      records.some(({ run }) => run === offers.get(nodeId)?.lineage?.run) &&
+      findNodeState(cib, String(nodeId))?.get("expected") === "down";
+    for (const nodeId of offers.keys().filter(wasFenced))
+      if (nodeId !== options.nodeId) effects.afterwards(() => this.#expect(nodeId));
     const { services } = executor.local;
-    if (!wasFenced || services.length === 0) return true;
+    if (!wasFenced(options.nodeId) || services.length === 0) return true;
     effects.log(
       "error",
       `This node counts as fenced, but still runs ${services.join(", ")}: resetting it`,
@@ -101,6 +106,22 @@ export class Lease {
     watchdog.resetNow();
     leaving.exit(ExitCode.FATAL);
     return false;
+  }
+
+  /** That node has outlived its fencing. If it leaves instead of joining, it has to be fenced again. */
+  #expect(nodeId: number): void {
+    const { changes, names } = this.#parts;
+    const input = nodeStateUpdate(
+      names.byId(nodeId),
+      { expected: "member" },
+      "peer_update_callback",
+    );
+    changes.own(
+      "membership",
+      [{ operation: "modify", scope: "status", input, allowCreate: true }],
+      null,
+      null,
+    );
   }
 
   /** The peers have deleted the attributes of a node that they lost. */
@@ -121,6 +142,7 @@ export class Lease {
   /** With each feeding. */
   tick(): void {
     const { effects, group, now } = this.#parts;
+    this.#lapse.tick();
     if (group.synced) this.#announce();
     if (now.monotonicMs - this.#askedMs > ANSWER_MS) this.ask();
     for (const transitionKey of this.#refused.splice(0))

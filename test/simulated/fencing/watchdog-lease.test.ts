@@ -31,10 +31,11 @@ test.each(Object.entries(WATCHDOG_FAULTS))("%s", (_, strike) => {
 });
 
 test.each([
-  [3, "proven", 18, 20.5],
+  [3, "proven", 22, 25],
   [2, "proven", 21, 25],
-  [3, "slow", 28, 30.5],
-  [3, "unproven", 27, 29],
+  [3, "slow", 32, 35],
+  [3, "unproven", 32, 35],
+  [2, "unproven", 32, 35],
 ] as const)(
   "%d nodes with %s watchdogs fail over in %d to %d s",
   (nodes, watchdogs, least, most) => {
@@ -47,7 +48,7 @@ test.each([
 test("the waits for two nodes overlap, even if they are fenced in turn", () => {
   const site = siteOf({ nodes: 5, properties: { "concurrent-fencing": "false" } });
   site.strike("power-off holder:app holder:web");
-  expect(secondsUntil(site, isServing(site))).toBeLessThan(28);
+  expect(secondsUntil(site, isServing(site))).toBeLessThan(33);
 });
 
 test.each<[string, (site: WatchdogSite) => unknown]>([
@@ -153,9 +154,78 @@ test.each([2, 3])(
     const [heir] = cluster.world.where("app").filter((node) => node !== holder);
     const seconds = secondsUntil(site, () => site.watch.resets.includes(holder));
     expect(seconds).toBeLessThan(2);
+    const lines = cluster.log.length;
+    site.cutOff(holder);
+    cluster.run(60_000);
+    expect(cluster.log.slice(lines).join()).toContain(`by ${holder} assumed complete`);
     site.repair();
     expect(
       cluster.world.trace.filter(({ node, action }) => node === heir && action === "stop"),
     ).toEqual([]);
   },
 );
+
+test.each([
+  [3, "node2 node3"],
+  [5, "node3 node4"],
+])("of %d nodes, a one-way loss between %s leaves the service on node1 alone", (nodes, ends) => {
+  const site = siteOf({ nodes });
+  site.strike(`cut-one-way ${ends}`);
+  site.cluster.run(60_000);
+  expect(site.watch.resets).not.toContain("node1");
+  expect(site.holder).toBe("node1");
+});
+
+test.each(["fenced", "shut down"])(
+  "when quorum returns, a peer that was %s before counts as unseen",
+  (how) => {
+    const site = siteOf({ nodes: 2 });
+    const { cluster } = site;
+    if (how === "fenced") site.strike("power-off node2");
+    else site.halt("node2");
+    cluster.run(40_000);
+    site.strike("cut node1 | node2");
+    site.strike("cut-arbitrator node1", 130_000);
+    cluster.run(40_000);
+    site.strike("power-on node2");
+    cluster.run(120_000);
+    expect(site.holder).toBe("node2");
+    site.strike("agent node2/app/stop takes=8000");
+    site.strike("cut-arbitrator node2");
+    cluster.run(90_000);
+    expect([site.holder, cluster.world.violations]).toEqual(["node1", []]);
+  },
+);
+
+test.each([false, true])(
+  "nodes that have fenced each other in turn merge without harm (with a change: %p)",
+  (changes) => {
+    const site = siteOf({ nodes: 2 });
+    const { cluster } = site;
+    site.cutOff("node2", 60_000);
+    cluster.run(60_001);
+    site.cutOff("node1", 90_000);
+    cluster.run(80_000);
+    if (changes)
+      cluster.cib("node2", {
+        operation: "create",
+        scope: "crm_config",
+        input: '<cluster_property_set id="later"/>',
+      });
+    cluster.run(70_000);
+    expect([site.holder, site.watch.resets, cluster.world.violations]).toEqual(["node2", [], []]);
+    expect(cluster.machine("node1").node?.cib.byId("later")?.id === "later").toBe(changes);
+  },
+);
+
+test("the wait covers an unproven watchdog that needs twice its timeout", () => {
+  const site = siteOf({ nodes: 2, watchdogs: "unproven" });
+  const { cluster } = site;
+  cluster.machine("node1").watchdogFactor = 2;
+  site.strike("agent node1/app/stop takes=55000");
+  site.cutOff("node1");
+  cluster.run(11_000);
+  site.strike("pause-watcher node1");
+  cluster.run(60_000);
+  expect([site.holder, cluster.world.violations]).toEqual(["node2", []]);
+});

@@ -1,4 +1,4 @@
-/** What happens to a cluster that fences by watchdog. Each begins with a cluster at rest. */
+/** What happens to a cluster that fences by watchdog. Each begins with a cluster at rest; `succession` goes on without a repair. */
 import { SERVICES, type WatchdogSite } from "./site.ts";
 
 /** Longer than the failover of twelve nodes with slow watchdogs. */
@@ -126,6 +126,29 @@ export const WATCHDOG_FAULTS = {
     slowStops(site, 20_000);
     site.strike(`cut-one-way ${from} ${to}`);
     site.cluster.run(site.random.between(5_000, FAILOVER_MS));
+    // Only the two ends can lose quorum, and then be too slow to stop.
+    expectResets(site, ...site.watch.resets.filter((node) => node === from || node === to));
+  },
+  /** Quorum goes from side to side, and each side is left with outdated knowledge of the other. */
+  succession: (site) => {
+    const { cluster, random } = site;
+    const names = shuffled(site);
+    const half = Math.floor(names.length / 2);
+    const sides = [names.slice(0, half), names.slice(-half)];
+    slowStops(site, 3_000);
+    for (let turn = random.between(2, 4); turn > 0; turn--) {
+      const away = sides[turn % 2]!;
+      const forMs = random.between(40_000, FAILOVER_MS);
+      const rest = names.filter((name) => !away.includes(name));
+      site.strike(`cut ${away.join(" ")} | ${rest.join(" ")}`, forMs);
+      if (cluster.quorumDevices !== null)
+        for (const name of away) site.strike(`cut-arbitrator ${name}`, forMs);
+      cluster.run(forMs);
+      // After a boot, the node in the middle brings its vote to the other side, but no news.
+      for (const name of names.slice(half, -half))
+        if (random.between(0, 1) === 0) site.strike(`power-off ${name}`, 3_000);
+      cluster.run(1);
+    }
   },
   "changing-splits": (site) => {
     const { random, cluster } = site;
