@@ -53,22 +53,28 @@ export function nodeEntry(cib: Element, { uuid, name }: NodeName): Element {
 /** The CIB with what only the DC knows, as the scheduler gets it. */
 export function schedulerInput(
   cib: Element,
-  { feedsWatchdog, quorumLost }: { feedsWatchdog: boolean; quorumLost: boolean },
+  {
+    feedsWatchdog,
+    quorumLost,
+    stopsAll,
+  }: { feedsWatchdog: boolean; quorumLost: boolean; stopsAll?: boolean },
 ): Element {
-  const input = feedsWatchdog ? withWatchdog(cib) : cib;
+  // A pushed configuration may not say so, and where there are no devices nobody would be fenced.
+  const watched = feedsWatchdog ? withProperty(cib, "have-watchdog", "true") : cib;
+  const input = stopsAll ? withProperty(watched, "no-quorum-policy", "stop") : watched;
   // The record of the lost quorum may still be on its way into the CIB.
   return quorumLost ? input.clone().set("no-quorum-panic", "1").set("have-quorum", "0") : input;
 }
 
-/** A pushed configuration may not say so, and where there are no devices nobody would be fenced. */
-function withWatchdog(cib: Element): Element {
-  const name = "have-watchdog";
-  if (clusterProperty(cib, name) === "true") return cib;
+function withProperty(cib: Element, name: string, value: string): Element {
+  if (clusterProperty(cib, name) === value) return cib;
   const copy = cib.clone();
   const config = copy.ensure("configuration").ensure("crm_config");
   for (const pair of config.descendants("nvpair")) if (pair.get("name") === name) pair.remove();
-  const pair = new Element("nvpair", { id: `dc-facts-${name}`, name, value: "true" });
-  config.append(new Element("cluster_property_set", { id: "dc-facts" }, [pair]));
+  const pair = new Element("nvpair", { id: `dc-facts-${name}`, name, value });
+  const facts = config.child("cluster_property_set", "dc-facts");
+  if (facts) facts.append(pair);
+  else config.append(new Element("cluster_property_set", { id: "dc-facts" }, [pair]));
   return copy;
 }
 

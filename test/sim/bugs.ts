@@ -65,6 +65,15 @@ export const BUGS: readonly Bug[] = [
     says: "counts as fenced, and runs",
   },
   {
+    name: "old-fencing-outlives-quorum",
+    file: "node/watchdog/lease.ts",
+    from: "this.lapse.tick();",
+    to: "",
+    watchdogs: true,
+    kinds: ["succession"],
+    says: "is active on",
+  },
+  {
     name: "lease-never-expires",
     file: "node/watchdog/lease.ts",
     from: "this.confirmedMs + this.lengthMs",

@@ -69,6 +69,7 @@ export class ControllerAdapter {
         const known = {
           feedsWatchdog: options.watchdog !== null,
           quorumLost: effect.quorumLost || this.#parts.lastVotes.endsQuorum,
+          stopsAll: this.#parts.lastVotes.endsQuorum,
         };
         return effects.emit({
           type: "schedule",

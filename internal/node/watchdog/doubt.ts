@@ -1,5 +1,5 @@
 import { parseBoolean, withoutInstance } from "../../base/mod.ts";
-import { holdersOf, lastOperation, propertiesOf } from "../../cib/mod.ts";
+import { historiesOf, holdersOf, lastOperation, propertiesOf, statesOf } from "../../cib/mod.ts";
 import { showsStopped } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
@@ -19,11 +19,12 @@ export function doubtOf(parts: Parts): string | null {
         agent.class !== "stonith" && action !== "stop" && !inBackground,
     );
   if (busy !== undefined) return `an operation on ${busy.resource} is under way`;
+  const elsewhere = activeElsewhere(parts);
   // The order goes to the source, and may never have reached this node.
-  if (resourceOptions(cib, "allow-migrate").some((value) => parseBoolean(value) === true))
+  if (primitivesWith(cib, "allow-migrate", true).some(({ id }) => elsewhere.has(id)))
     return "a resource may be migrating to it";
   if (options.usesDlm?.()) return "it uses DLM";
-  if (isLeftToAdministrator(parts)) return "resources are unmanaged or in maintenance";
+  if (isLeftToAdministrator(parts, elsewhere)) return "resources are unmanaged or in maintenance";
   const known = new Set(histories.map(({ id }) => withoutInstance(id)));
   const unknown = primitivesOf(cib).find(
     (primitive) =>
@@ -55,20 +56,59 @@ function needsProbe({ cib, options }: Parts, primitive: Element): boolean {
   );
 }
 
-/** Somebody may have started such a resource by hand. Any such setting counts, whatever overrides it. */
-function isLeftToAdministrator(parts: Parts): boolean {
+/** The resources that other nodes last ran, or have just sent away. */
+function activeElsewhere({ cib, lease, options }: Parts): Set<string> {
+  const histories = [...statesOf(cib), ...lease.lapse.forgotten.values()]
+    .filter(({ id }) => id !== String(options.nodeId))
+    .flatMap((state) => historiesOf(state))
+    .filter((each) => mayRun(each) || lastOperation(each)?.get("operation") === "migrate_to");
+  return new Set(histories.map(({ id }) => withoutInstance(id)));
+}
+
+/** Somebody may have started such a resource here by hand, unless its only copy runs elsewhere. */
+function isLeftToAdministrator(parts: Parts, elsewhere: ReadonlySet<string>): boolean {
   const { cib, options } = parts;
   if (propertiesOf(parts).get("maintenance-mode") || isInMaintenance(cib, options.nodeName))
     return true;
-  return (
-    resourceOptions(cib, "is-managed").some((value) => parseBoolean(value) === false) ||
-    resourceOptions(cib, "maintenance").some((value) => parseBoolean(value) === true)
+  const isAway = (primitive: Element): boolean =>
+    elsewhere.has(primitive.id) &&
+    holdersOf(primitive).every(({ name }) => name === "primitive" || name === "group");
+  const isOff = (value: string): boolean => parseBoolean(value) === false;
+  // No monitor would show that a resource in maintenance has been moved.
+  if (resourceOptions(cib, "maintenance").some((value) => parseBoolean(value) === true))
+    return true;
+  if (!resourceOptions(cib, "is-managed").some(isOff)) return false;
+  // The containers of a bundle are not among the primitives.
+  const bundle = cib.first("configuration")?.first("resources")?.first("bundle");
+  return Boolean(bundle) || !primitivesWith(cib, "is-managed", false).every(isAway);
+}
+
+/** The primitives for which this meta attribute may have this value, whatever overrides it. */
+function primitivesWith(cib: Element, name: string, wanted: boolean): Element[] {
+  const owners = metaPairs(cib, name)
+    .filter((pair) => parseBoolean(pair.get("value") ?? "") === wanted)
+    .map((pair) => pair.parent!.parent!);
+  if (owners.length === 0) return [];
+  if (owners.some((owner) => ["rsc_defaults", "template"].includes(owner.name)))
+    return primitivesOf(cib);
+  const refersToOthers = (holder: Element): boolean =>
+    holder
+      .elements("meta_attributes")
+      .some((set) => [set, ...set.elements()].some((each) => each.has("id-ref")));
+  return primitivesOf(cib).filter((primitive) =>
+    holdersOf(primitive).some(
+      (holder) => owners.some(({ id }) => id === holder.id) || refersToOthers(holder),
+    ),
   );
 }
 
 /** All values that any resource, or the defaults, give this meta attribute. */
 export function resourceOptions(cib: Element, name: string): string[] {
+  return metaPairs(cib, name).flatMap((pair) => pair.get("value") ?? []);
+}
+
+function metaPairs(cib: Element, name: string): Element[] {
   return (cib.first("configuration")?.descendants("meta_attributes") ?? [])
     .flatMap((set) => set.elements("nvpair"))
-    .flatMap((pair) => (pair.get("name") === name ? (pair.get("value") ?? []) : []));
+    .filter((pair) => pair.get("name") === name);
 }

@@ -1,8 +1,11 @@
 import { findNodeState, nodeStatePath } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 
 /** A node that outlives its quorum forgets what a reset would have made it forget. internal/README.md has the argument. */
 export class Lapse {
+  /** The states that were deleted in this lapse, by node id. They tell what was left running there. */
+  readonly forgotten = new Map<number, Element>();
   readonly #parts: Parts;
   /** The last confirmed moment of the previous run. */
   #endedMs = -Infinity;
@@ -13,10 +16,11 @@ export class Lapse {
 
   /** With each feeding. */
   tick(): void {
-    const { fencer, group, leadership, lease } = this.#parts;
-    if (!lease.isInEffect || !group.synced || !this.#mayCountAsFenced) return;
+    const { fencer, group, lease } = this.#parts;
+    if (!lease.isInEffect || !group.synced) return;
+    if (!this.#mayCountAsFenced) return this.forgotten.clear();
     fencer.forgetUnrecorded();
-    if (leadership.isDc && !group.outbox.sending) this.#forgetAbsentNodes();
+    this.#forgetAbsentNodes();
     if (this.#endedMs === lease.confirmedMs || lease.doubt() !== null) return;
     this.#endedMs = lease.confirmedMs;
     group.lineage.beginRun();
@@ -31,11 +35,13 @@ export class Lapse {
 
   /** A node that was down may have come up on the other side. One that is expected is fenced anyway. */
   #forgetAbsentNodes(): void {
-    const { changes, cib, membership, names } = this.#parts;
+    const { changes, cib, group, leadership, membership, names } = this.#parts;
     for (const node of names.configured) {
       const state = findNodeState(cib, node.uuid);
       if (state === null || state.get("expected") === "member") continue;
       if (membership.quorum?.members.includes(node.nodeId)) continue;
+      this.forgotten.set(node.nodeId, state);
+      if (!leadership.isDc || group.outbox.sending) continue;
       const xpath = `${nodeStatePath(node)}[not(@expected='member')]`;
       changes.own("membership", [{ operation: "delete", scope: "status", xpath }], null, null);
     }

@@ -28,7 +28,7 @@ export class LastVotes {
     return [...this.#leaving.keys()];
   }
 
-  /** The DC is to decide as if quorum were lost already. */
+  /** The DC is to decide as if quorum were lost already, and to stop everything: the watchdog would spare no frozen or demoted service. */
   get endsQuorum(): boolean {
     return this.#endsQuorum;
   }
@@ -49,9 +49,9 @@ export class LastVotes {
 
   answered(contact: RingContact): void {
     this.#answer = contact;
-    // With another policy, the loss of quorum would stop nothing, or fence.
+    // With another policy, the loss of quorum is meant to be ignored, or to fence.
     const stops = (): boolean =>
-      ["stop", "demote"].includes(propertiesOf(this.#parts).get("no-quorum-policy"));
+      ["stop", "demote", "freeze"].includes(propertiesOf(this.#parts).get("no-quorum-policy"));
     this.#setEndsQuorum(this.#leaving.size > 0 && !contact.keepsQuorum && stops());
   }
 

@@ -7,6 +7,7 @@ import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { doubtOf, resourceOptions } from "./doubt.ts";
 import { Lapse } from "./lapse.ts";
+import { recordLastingProof } from "./lasting-proof.ts";
 
 /** A question that the ring has not answered within this time is asked again. */
 const ANSWER_MS = 2_000;
@@ -17,12 +18,14 @@ export class Lease {
   /** Until then, this node's ring is known to have been whole and quorate. */
   confirmedMs = -Infinity;
   readonly #parts: Parts;
-  readonly #lapse: Lapse;
+  readonly lapse: Lapse;
   #isConfigured = false;
   /** With `two_node`, both sides of a split have quorum. */
   #isExclusive = true;
   /** Nodes whose last engine did not know these rules. */
   readonly #olderNodes = new Set<number>();
+  /** Set by each new configuration, since one that was pushed may lack the record. */
+  #isProofDue = false;
   #askedMs = -Infinity;
   #announced: string | null = null;
   /** Transition keys of starts that were not carried out. */
@@ -30,7 +33,7 @@ export class Lease {
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.#lapse = new Lapse(parts);
+    this.lapse = new Lapse(parts);
   }
 
   /** This node is fenced by its watchdog alone, and its ring and all its peers know these rules. */
@@ -73,6 +76,7 @@ export class Lease {
       properties.get("watchdog-lease") &&
       properties.get("no-quorum-policy") !== "ignore" &&
       !resourceOptions(this.#parts.cib, "requires").includes("nothing");
+    this.#isProofDue = true;
     this.ask();
   }
 
@@ -141,8 +145,12 @@ export class Lease {
 
   /** With each feeding. */
   tick(): void {
-    const { effects, group, now } = this.#parts;
-    this.#lapse.tick();
+    const { effects, group, membership, now } = this.#parts;
+    if (this.#isProofDue && group.synced && membership.quorum?.quorate) {
+      this.#isProofDue = false;
+      recordLastingProof(this.#parts);
+    }
+    this.lapse.tick();
     if (group.synced) this.#announce();
     if (now.monotonicMs - this.#askedMs > ANSWER_MS) this.ask();
     for (const transitionKey of this.#refused.splice(0))

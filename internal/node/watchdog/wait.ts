@@ -10,6 +10,7 @@ import {
 } from "../../sbd/mod.ts";
 import { recordedAttribute } from "../adapters/attributes.ts";
 import type { Parts } from "../parts.ts";
+import { lastingProof } from "./lasting-proof.ts";
 
 /** What a node has announced of its watchdog. */
 interface Terms {
@@ -67,7 +68,7 @@ export class ResetWaits {
       recordedAttribute(this.#parts.cib, String(nodeId), name);
     return {
       leaseMs: Number(read(LEASE_ATTRIBUTE)) || null,
-      proof: proofIn(read(PROOF_ATTRIBUTE)),
+      proof: proofIn(read(PROOF_ATTRIBUTE)) ?? lastingProof(this.#parts.cib, nodeId),
     };
   }
 
@@ -116,6 +117,8 @@ export class ResetWaits {
     const expiredMs = renewedMs + Math.max(leaseMs ?? 0, lease.lengthMs);
     const fromMs = Math.max(lostMs, renewedMs);
     const unproven = { watchdogMs: options.watchdog!.timeoutMs, fullMs };
-    return fromMs + waitAfterLossMs(expiredMs - fromMs, leaseMs === null ? null : proof, unproven);
+    const waitMs = waitAfterLossMs(expiredMs - fromMs, proof, unproven);
+    // A node that has announced no lease may follow the earlier rules.
+    return fromMs + Math.max(waitMs, leaseMs === null ? fullMs : 0);
   }
 }

@@ -52,7 +52,15 @@ test("the waits for two nodes overlap, even if they are fenced in turn", () => {
 });
 
 test.each<[string, (site: WatchdogSite) => unknown]>([
-  ["unmanaged or in maintenance", (site) => site.strike("meta app is-managed false")],
+  [
+    "unmanaged or in maintenance",
+    (site) => {
+      site.strike("meta app target-role Stopped");
+      site.cluster.run(2_000);
+      site.strike("meta app is-managed false");
+    },
+  ],
+  ["unmanaged or in maintenance", (site) => site.strike("meta app maintenance true")],
   ["unmanaged or in maintenance", (site) => site.strike("maintenance node3 on")],
   ["may be migrating", (site) => site.strike("meta app allow-migrate true")],
   ["it uses DLM", ({ cluster }) => Object.assign(cluster.machine("node3"), { usesDlm: true })],
@@ -76,7 +84,8 @@ test.each<[string, (site: WatchdogSite) => unknown]>([
 });
 
 test("a start that reaches an idle node after its lease is not carried out", () => {
-  const site = siteOf();
+  // Only with a longer watchdog can an engine hang beyond its lease and live.
+  const site = siteOf({ watchdogMs: 15_000 });
   const { cluster } = site;
   site.strike("agent node1/app/stop takes=2000");
   site.strike("standby node2 on");
@@ -98,9 +107,19 @@ test("waiting does not fence a node whose watchdog has failed its test", () => {
   site.strike("shut-down node3", 2_000);
   site.repair();
   site.strike("power-off node3");
-  site.cluster.run(90_000);
+  for (const node of ["node1", "node2"]) {
+    site.cluster.run(40_000);
+    site.strike(`kill-engine ${node}`, 500);
+  }
+  site.cluster.run(120_000);
   expect(site.cluster.log.join()).toContain("has failed its test");
   expect(site.cluster.log.join()).not.toContain("assumed complete");
+  const isRecorded = (): boolean =>
+    Boolean(site.cluster.machine("node1").node?.cib.byId("watchdog-proof-3-value"));
+  expect(isRecorded()).toBe(true);
+  site.cluster.machine("node3").watchdogProof = 10_000;
+  site.repair();
+  expect(isRecorded()).toBe(false);
 });
 
 test("engines that stop without their rings take no quorum along, and stop no service elsewhere", () => {
@@ -129,7 +148,11 @@ test("a stop that a new DC repeats during a shutdown gets nobody reset", () => {
 });
 
 test("a node that returns just as its fencing begins is not ordered to reset", () => {
-  const { log, violations } = simulateWatchdogs({ seed: 229, faults: 1 });
+  const { log, violations } = simulateWatchdogs({
+    seed: 229,
+    faults: 1,
+    kinds: ["switch-restart"],
+  });
   expect(log.join()).toContain("has rejoined the cluster");
   expect(violations).toEqual([]);
 });
@@ -197,26 +220,40 @@ test.each(["fenced", "shut down"])(
   },
 );
 
-test.each([false, true])(
-  "nodes that have fenced each other in turn merge without harm (with a change: %p)",
-  (changes) => {
-    const site = siteOf({ nodes: 2 });
-    const { cluster } = site;
-    site.cutOff("node2", 60_000);
-    cluster.run(60_001);
-    site.cutOff("node1", 90_000);
-    cluster.run(80_000);
-    if (changes)
-      cluster.cib("node2", {
-        operation: "create",
-        scope: "crm_config",
-        input: '<cluster_property_set id="later"/>',
-      });
-    cluster.run(70_000);
-    expect([site.holder, site.watch.resets, cluster.world.violations]).toEqual(["node2", [], []]);
-    expect(cluster.machine("node1").node?.cib.byId("later")?.id === "later").toBe(changes);
-  },
-);
+/** node2 serves alone, and node1, which has fenced it before, returns in 10 s. */
+function fencedInTurn(): WatchdogSite {
+  const site = siteOf({ nodes: 2 });
+  site.cutOff("node2", 60_000);
+  site.cluster.run(60_001);
+  site.cutOff("node1", 90_000);
+  site.cluster.run(80_000);
+  return site;
+}
+
+test("nodes that have fenced each other in turn merge without harm", () => {
+  const site = fencedInTurn();
+  site.cluster.run(70_000);
+  expect([site.holder, site.watch.resets, site.cluster.world.violations]).toEqual([
+    "node2",
+    [],
+    [],
+  ]);
+});
+
+test("an outlived fencing does not count against later changes", () => {
+  const site = fencedInTurn();
+  const { cluster } = site;
+  cluster.cib("node2", {
+    operation: "create",
+    scope: "crm_config",
+    input: '<cluster_property_set id="later"/>',
+  });
+  cluster.run(2_000);
+  site.strike("power-off node2");
+  cluster.run(10_000);
+  site.repair();
+  expect(cluster.machine("node1").node?.cib.byId("later")?.id).toBe("later");
+});
 
 test("the wait covers an unproven watchdog that needs twice its timeout", () => {
   const site = siteOf({ nodes: 2, watchdogs: "unproven" });
@@ -228,4 +265,19 @@ test("the wait covers an unproven watchdog that needs twice its timeout", () => 
   site.strike("pause-watcher node1");
   cluster.run(60_000);
   expect([site.holder, cluster.world.violations]).toEqual(["node2", []]);
+});
+
+test.each([
+  "meta app allow-migrate true",
+  "meta web is-managed false",
+  "option no-quorum-policy freeze",
+])("the last node outlives the shutdown of the others: %s", (setting) => {
+  const site = siteOf();
+  site.strike(setting);
+  for (const node of ["node2", "node3"]) {
+    site.cluster.run(20_000);
+    site.halt(node);
+  }
+  site.cluster.run(45_000);
+  expect([site.watch.resets, site.cluster.world.activeOn("node1")]).toEqual([[], []]);
 });

@@ -21,6 +21,7 @@ export interface SiteOptions {
   watchdogs: "proven" | "unproven" | "slow";
   /** A pair always has one. */
   arbitrator?: boolean;
+  watchdogMs?: number;
   properties?: Record<string, string>;
 }
 
@@ -49,7 +50,7 @@ export class WatchdogSite {
 
   /** Its services run when this returns. */
   constructor(options: SiteOptions) {
-    const { seed, nodes, watchdogs, arbitrator } = options;
+    const { seed, nodes, watchdogs, arbitrator, watchdogMs = WATCHDOG_MS } = options;
     this.random = new SeededRandom(seed * 7919 + 5);
     const cluster = new SimulatedCluster({
       seed,
@@ -57,7 +58,7 @@ export class WatchdogSite {
       rebootMs: null,
       packets: true,
       watcher: true,
-      watchdogMs: WATCHDOG_MS,
+      watchdogMs,
       qdevice: nodes === 2 || arbitrator ? "ffsplit" : undefined,
       cib: cibOf(options),
     });
@@ -66,7 +67,7 @@ export class WatchdogSite {
     plan.deviceSyncMs = neededSyncMs(defaultTimers(nodes).consensus);
     for (const machine of cluster.machines) {
       machine.watchdogFactor = watchdogs === "slow" ? 2 : 1;
-      if (watchdogs !== "unproven") machine.watchdogProof = machine.watchdogFactor * WATCHDOG_MS;
+      if (watchdogs !== "unproven") machine.watchdogProof = machine.watchdogFactor * watchdogMs;
     }
     const rebootMs = this.random.pick([3_000, 15_000, 60_000]);
     // A boot that the repair has anticipated must not fall into the next fault.
