@@ -2,7 +2,6 @@
 
 import { expect, setDefaultTimeout, test } from "bun:test";
 import { WATCHDOG_FAULTS } from "../../simulator/watchdogs/faults.ts";
-import { simulateWatchdogs } from "../../simulator/watchdogs/run.ts";
 import { type SiteOptions, WatchdogSite } from "../../simulator/watchdogs/site.ts";
 
 setDefaultTimeout(120_000);
@@ -148,13 +147,20 @@ test("a stop that a new DC repeats during a shutdown gets nobody reset", () => {
 });
 
 test("a node that returns just as its fencing begins is not ordered to reset", () => {
-  const { log, violations } = simulateWatchdogs({
-    seed: 229,
-    faults: 1,
-    kinds: ["switch-restart"],
-  });
-  expect(log.join()).toContain("has rejoined the cluster");
-  expect(violations).toEqual([]);
+  const site = siteOf({ nodes: 5 });
+  const { cluster } = site;
+  site.strike("cut node1 node2 | node3 | node4 node5");
+  cluster.run(30_000);
+  const lines = cluster.log.length;
+  site.strike("cut node1 node2 node3 | node4 node5", 6_000);
+  secondsUntil(site, () => cluster.log.slice(lines).join().includes("Quorum acquired"));
+  cluster.run(4_000);
+  // node2 takes up the fencing of node4 and node5 when they are in the ring, but have not joined.
+  site.strike("pause-engine node2", 5_000);
+  site.strike("pause-engine node4", 7_000);
+  cluster.run(60_000);
+  expect(cluster.log.join()).toContain("has rejoined the cluster");
+  expect([site.watch.resets, cluster.world.violations]).toEqual([[], []]);
 });
 
 test("a leaving node does not wait for services that nobody is going to stop", () => {
