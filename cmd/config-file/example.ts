@@ -28,7 +28,7 @@ const CHOICES = {
 const WITHOUT_CHECK =
   "Note: Without a health check, a service that hangs or answers with errors goes unnoticed. Add one with check=http://localhost/";
 const FAST = `Note: With failover=fast, a node that is cut off or paused can hold an address for a while after another node has taken it.
-To notice a lost node within about 2 s, also run this. A node that pauses for that long is then fenced:
+To notice a lost node within about 2 s, also run this. A node that pauses for that long can then be fenced:
   pcs cluster config update totem token=1000 token_coefficient=0`;
 
 const EXAMPLES = new Map<string, Example>([

@@ -257,6 +257,7 @@ export class Membership {
     if (first) this.#joinedAt = this.#nowS();
     if (replaced) watchers.replaced();
     if (replaced) this.#logInstances();
+    inbox.recordChecks(false);
     this.#untold = this.#recordSnapshot();
     this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();

@@ -81,10 +81,14 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
   }
   if (target !== undefined)
     return earlier.some((each) => each.target === target || each.loss?.node === target);
-  const first = earlier.find((each) => each.loss !== undefined || isQuorumLoss(each));
+  const isOfNetwork = (each: Fault): boolean => each.message.code === "network-check-failed";
+  const first = earlier.find(
+    (each) => each.loss !== undefined || isQuorumLoss(each) || isOfNetwork(each),
+  );
+  if (isOfNetwork(fault) && first && knownMs - first.knownMs <= TOGETHER_MS) return true;
   if (isQuorumLoss(fault)) return first !== undefined;
   // The addresses of one network are lost together, and the next node's fault is a new one.
-  const keys = message.code === "network-check-failed" ? ["node"] : ["name", "resource"];
+  const keys = isOfNetwork(fault) ? ["node"] : ["name", "resource"];
   if (message.code === "service-check-failed") keys.push("why");
   const keyOf = ({ code, values }: Message): string =>
     JSON.stringify([code, keys.map((key) => values[key])]);

@@ -29,7 +29,6 @@ function* attributeChanges(
 export function* attributeEvents(before: Element, after: Element): Iterable<ClusterEvent> {
   let inRules: Set<string | null> | undefined;
   for (const [change, isLast] of attributeChanges(before, after)) {
-    yield* checkEvents(change, after);
     if (isLast) continue;
     const { name, from, to } = change;
     inRules ??= attributesInRules(after);
@@ -40,7 +39,15 @@ export function* attributeEvents(before: Element, after: Element): Iterable<Clus
   }
 }
 
-function checkEvents({ node, name, from, to }: AttributeChange, cib: Element): ClusterEvent[] {
+/** The checks that have begun or ceased to fail. */
+export function checkEvents(before: Element, after: Element): EventOf<"check-changed">[] {
+  return [...attributeChanges(before, after)].flatMap(([change]) => ofReport(change, after));
+}
+
+function ofReport(
+  { node, name, from, to }: AttributeChange,
+  cib: Element,
+): EventOf<"check-changed">[] {
   const of = parseCheckAttribute(name);
   if (!of?.isReport) return [];
   const { state, miss } = parseReport(to ?? "");

@@ -1,11 +1,16 @@
 import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
 import { readAction } from "../../controller/mod.ts";
-import { parseXml } from "../../xml/mod.ts";
+import { type Element, parseXml } from "../../xml/mod.ts";
 import { changesOnlyLock, releaseFailedMove, watchJobs } from "../job-expiry.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
-import { attributeEvents, changesOnlyReports, ticketEvents } from "./condition-events.ts";
+import {
+  attributeEvents,
+  changesOnlyReports,
+  checkEvents,
+  ticketEvents,
+} from "./condition-events.ts";
 import type { OuterMessage } from "./group.ts";
 import { type ChangeMessage, isWholesale, type LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
@@ -27,6 +32,8 @@ function isOnlyReports(reason: ChangeMessage["reason"], { before, after }: Appli
 /** What members say to each other, and who of this node hears it. */
 export class Inbox {
   readonly #parts: Parts;
+  /** The CIB whose checks were recorded last. A report can also vanish with a merge, or with its node. */
+  #checked: Element | null = null;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -71,6 +78,15 @@ export class Inbox {
       ...(reason === "client" ? ticketEvents(before, after) : []),
     ];
     for (const event of events) this.#parts.effects.record(event);
+    if (reason === "attributes") this.recordChecks(true);
+  }
+
+  /** The failures in a copy that was adopted are no news: they may have ended long ago. */
+  recordChecks(isNews: boolean): void {
+    const { cib, effects } = this.#parts;
+    for (const event of checkEvents(this.#checked ?? cib, cib))
+      if (isNews || event.state !== "failing") effects.record(event);
+    this.#checked = cib;
   }
 
   #tellOfRemotes({ before, after }: Applied): void {

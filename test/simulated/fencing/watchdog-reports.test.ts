@@ -1,6 +1,8 @@
 /** What each node's own records say of a fault in the cluster of `muster init`. */
+
 import { expect, setDefaultTimeout, test } from "bun:test";
 import { downtimeText, incidentsOf } from "../../../internal/timeline/mod.ts";
+import { meta, nvpair } from "../../simulator/configuration.ts";
 import { Files } from "../../simulator/reports/files.ts";
 import { WatchdogSite } from "../../simulator/watchdogs/site.ts";
 
@@ -70,4 +72,20 @@ test("a node that is back before its fencing is no failed fencing", () => {
   const [, other] = told((site) => site.strike("pause node2", 9_000));
   expect(other).toContain("node2 was silent, and was back");
   expect(other).not.toContain("failed");
+});
+
+test("a switch restart is one incident for an address that follows its network, and it ends", () => {
+  const reports = told((site) => {
+    const { cluster } = site;
+    const input = `<primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
+      <instance_attributes id="ip">${nvpair("ip", "ip", "192.0.2.80")}</instance_attributes>
+      ${meta("address", { "follow-network": "true" })}</primitive>`;
+    cluster.cib("node1", { operation: "create", scope: "resources", input });
+    cluster.run(10_000);
+    for (const name of site.names) cluster.world.clients.unplugged.add(name);
+    restartSwitch(site);
+    // The check passes again only while the ring is forming.
+    cluster.queue.after(1_500, () => cluster.world.clients.repair());
+  });
+  for (const report of reports) expect(report).not.toMatch(/\n|still down/);
 });
