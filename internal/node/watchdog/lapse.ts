@@ -1,4 +1,4 @@
-import { findNodeState, nodeStatePath } from "../../controller/mod.ts";
+import { findNodeState, leftWithServices, nodeStatePath } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 
@@ -40,6 +40,8 @@ export class Lapse {
       const state = findNodeState(cib, node.uuid);
       if (state === null || state.get("expected") === "member") continue;
       if (membership.quorum?.members.includes(node.nodeId)) continue;
+      // Only this state tells that its watchdog is off, so that no wait fences it.
+      if (leftWithServices(cib, node.name)) continue;
       this.forgotten.set(node.nodeId, state);
       if (!leadership.isDc || group.outbox.sending) continue;
       const xpath = `${nodeStatePath(node)}[not(@expected='member')]`;

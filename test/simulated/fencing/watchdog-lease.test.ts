@@ -287,3 +287,17 @@ test.each([
   site.cluster.run(45_000);
   expect([site.watch.resets, site.cluster.world.activeOn("node1")]).toEqual([[], []]);
 });
+
+test("a node that was stopped in maintenance is not taken for reset after a time without quorum", () => {
+  const site = siteOf({ nodes: 2 });
+  const { cluster } = site;
+  for (const line of ["maintenance node1 on", "shut-down node1"]) {
+    site.strike(line);
+    cluster.run(10_000);
+  }
+  site.cutOff("node1");
+  cluster.run(20_000);
+  site.strike("cut-arbitrator node2", 15_000);
+  cluster.run(90_000);
+  expect(["app", "web"].map((id) => cluster.world.where(id))).toEqual([["node1"], ["node2"]]);
+});
