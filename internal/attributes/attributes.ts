@@ -29,6 +29,8 @@ export class Attributes {
   #writer: string | null = null;
   /** Values not yet in the CIB: attribute name to node names. */
   readonly #unwritten = new Map<string, Set<string>>();
+  /** Nodes whose values came before their ids, and so could not be written. */
+  readonly #unplaced = new Set<string>();
   /** Writes under way, with what they carry. */
   readonly #writing = new Map<number, { name: string; node: string }[]>();
   /** Nodes whose engine died: what was held of them is given to the one that comes back. */
@@ -158,7 +160,7 @@ export class Attributes {
       return;
     }
     this.#changed(this.#table.replace(entries, (node, held) => node === from && !held.remote));
-    if (rewrite) this.#rewrite(entries);
+    if (this.#unplaced.delete(from) || rewrite) this.#rewrite(entries);
   }
 
   /** The joining of a new engine took its node's values out of the CIB. */
@@ -227,6 +229,7 @@ export class Attributes {
   /** A node's values go with it, in the CIB too. */
   #forget(node: string, sparesPrivate = false): void {
     this.#table.drop(node, sparesPrivate);
+    this.#unplaced.delete(node);
     for (const nodes of this.#unwritten.values()) nodes.delete(node);
     const nodeId = this.#idOf(node);
     if (nodeId !== null && this.#isWriter()) this.#emitWrite([], [transientPath(nodeId)], null);
@@ -282,6 +285,7 @@ export class Attributes {
         const nodeId = held?.remote === false && !this.#ids.has(node) ? null : this.#idOf(node);
         if (nodeId === null) {
           // Its id is learnt when it joins; it says its values then.
+          this.#unplaced.add(node);
           this.#log(
             "info",
             `Node attribute ${attribute.name} is not written to the CIB, because node ${node} is unknown`,

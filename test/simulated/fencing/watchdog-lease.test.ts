@@ -301,3 +301,14 @@ test("a node that was stopped in maintenance is not taken for reset after a time
   cluster.run(90_000);
   expect(["app", "web"].map((id) => cluster.world.where(id))).toEqual([["node1"], ["node2"]]);
 });
+
+test("nodes that boot at the same moment know each other's proofs", () => {
+  const site = siteOf({ seed: 1138 });
+  for (const name of site.names.toReversed()) {
+    site.halt(name);
+    site.cluster.run(15_000);
+  }
+  site.repair();
+  site.strike("power-off node2");
+  expect(secondsUntil(site, isServing(site))).toBeWithin(22, 25);
+});

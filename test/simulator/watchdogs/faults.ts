@@ -74,8 +74,9 @@ export const WATCHDOG_FAULTS = {
     site.strike(`agent */app/start takes=${random.between(50, 40_000)}`);
     site.strike(`standby ${holder} on`);
     cluster.run(random.between(0, 300));
-    site.cutOff(random.pick(site.names.filter((name) => name !== holder)));
-    cluster.run(FAILOVER_MS);
+    site.cutOff(random.pick(site.names.filter((name) => name !== holder)), FAILOVER_MS);
+    // The standby ends after the merge, which would discard a change made without quorum.
+    cluster.run(FAILOVER_MS + 10_000);
   },
   "switch-restart": (site) => {
     const { names, random, cluster } = site;
