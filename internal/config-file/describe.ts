@@ -1,6 +1,13 @@
 /** The configuration and the agents' metadata for the page. */
+
 import { err, ok, parseBoolean, type Result } from "../base/mod.ts";
-import { BOOTSTRAP_SET, holdersOf, nvpairSets, resolveReference } from "../cib/mod.ts";
+import {
+  BOOTSTRAP_SET,
+  holdersOf,
+  nvpairSets,
+  OWN_OPTION_NAMES,
+  resolveReference,
+} from "../cib/mod.ts";
 import {
   type AgentCatalog,
   type AgentParameter,
@@ -190,7 +197,7 @@ export async function describeAgent(
 }
 
 export async function describeProperties(env: PcsEnvironment): Promise<ParameterDescription[]> {
-  const all = await propertyMetadata(quietContext(env));
+  const all = await propertyMetadata(quietContext(env), OWN_OPTION_NAMES);
   return all
     .filter(({ name }) => !READ_ONLY.includes(name))
     .map((each) => parameterOf(each, () => false));

@@ -11,7 +11,7 @@ import { Devices } from "./devices.ts";
 import { HeadStart } from "./head-start.ts";
 import { History, isPending } from "./history.ts";
 import { offerTerms } from "./offer.ts";
-import { Operation, type Outcome } from "./operation.ts";
+import { Operation, type Outcome, STATUS_CANCELLED } from "./operation.ts";
 import type { Offer } from "./plan.ts";
 import { PowerCheck } from "./power-check.ts";
 import { PowerReports } from "./power-reports.ts";
@@ -380,8 +380,18 @@ export class Fencer {
   #selfFencingMs({ target, action }: Fencing): number | null {
     const { watchdog } = this.#devices.configuration;
     if (watchdog === null || !fencesItself(watchdog, target)) return null;
-    if (action === "on" || this.#context.options.leftDisarmed?.(target) !== true)
-      return safeWaitMs(watchdog, this.#context.options);
+    const { options } = this.#context;
+    const proof = options.watchdogProofOf?.(options.nodeIdOf(target) ?? 0);
+    if (proof === "failed") {
+      this.#context.log(
+        "warning",
+        `The watchdog of ${target} has failed its test, so waiting does not fence that node`,
+      );
+      return null;
+    }
+    const watchdogTimeoutMs = Math.max(options.watchdogTimeoutMs ?? 0, Number(proof) || 0);
+    if (action === "on" || options.leftDisarmed?.(target) !== true)
+      return safeWaitMs(watchdog, { ...options, watchdogTimeoutMs });
     this.#context.log(
       "warning",
       `No watchdog will reset ${target}, which was stopped with services running: start the ` +
@@ -481,7 +491,8 @@ export class Fencer {
     const sawBegin = pending !== undefined && this.#headStart.durations.sawBegin(pending);
     this.#context.emit({ type: "notify", record, byUs, tookMs, sawBegin });
     const { action, target, delegate, client, reason } = record;
-    const end = { delegate, succeeded: record.state === "done", reason };
+    const isBack = record.status === STATUS_CANCELLED && this.#members.includes(target);
+    const end = { delegate, succeeded: record.state === "done", reason, ...(isBack && { isBack }) };
     this.#context.record({ kind: "fencing-ended", node: target, action, client, ...end });
     const waiting = this.#waiting.get(record.id) ?? [];
     this.#waiting.delete(record.id);

@@ -2,6 +2,7 @@
 
 import type { TimeZone } from "../base/mod.ts";
 import type { Silence, SpawnResult } from "../ports/mod.ts";
+import type { WatchdogProof } from "../sbd/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { FenceMessage } from "./messages.ts";
 
@@ -170,6 +171,9 @@ export interface FencerOptions {
   consensusMs?: () => number | undefined;
   /** The quorum device's sync_timeout; 0 without one. */
   deviceSyncMs?: () => number;
+  watchdogProofOf?: (nodeId: number) => WatchdogProof | null;
+  /** Null if the wait for that node's watchdog is simply `fullMs` from now. */
+  awaitReset?: (nodeId: number, fullMs: number) => ResetWait | null;
   /** As with `two_node`. */
   bothSidesMayFence?: () => boolean;
   /** That node has disarmed its watchdog, and its services may still run. */
@@ -188,3 +192,6 @@ export interface FenceAgentInfo {
   /** `on` with on_target="1": unfencing runs on the target itself. */
   onTarget: boolean;
 }
+
+/** The state of a wait for a watchdog whose end follows from what the ring has seen. `void`: waiting proves nothing any more. */
+export type ResetWait = () => "running" | "over" | "void";

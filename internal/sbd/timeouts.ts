@@ -109,6 +109,21 @@ export function resetWithinMs(
 }
 
 /**
+ * For how long after its token last came round a node may run services. That covers the forming of a new ring
+ * and the arbitrator's decision. Together with the watchdog's timeout, it covers a second loss meanwhile, or a
+ * one-way loss, after which the nodes need up to three rounds of `consensus` to agree on who is out.
+ */
+export function leaseMs(
+  watchdogMs: number,
+  { tokenMs, consensusMs, deviceSyncMs }: Omit<QuorumTiming, "votes"> & { tokenMs: number },
+): number {
+  const formingMs = tokenMs + consensusMs;
+  const spareMs = 2000 * MARGIN;
+  const slowestMs = 2 * formingMs + consensusMs + deviceSyncMs;
+  return Math.max(spareMs, formingMs + deviceSyncMs, slowestMs + spareMs - watchdogMs);
+}
+
+/**
  * Whether a node may outlive its disks on its quorum, and how much longer every sender of a pill then
  * has to allow for. A quorum device that is slower than the watchdog would delay each fencing too much.
  */

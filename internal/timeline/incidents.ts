@@ -1,12 +1,21 @@
 /** Incidents: faults that belong together, with the outages that they caused. `muster status` and the alert both use these. */
 
 import { faultOf, fencingMessage, isProbe } from "../events/mod.ts";
-import { distinct, english, type Message, someOf } from "../messages/mod.ts";
+import { distinct, english, type Message, say, someOf } from "../messages/mod.ts";
 import type { Facts } from "./facts.ts";
-import { is } from "./line.ts";
+import { is, isQuorum } from "./line.ts";
 import type { Loss } from "./losses.ts";
 import { faultOutages, RELAPSE_MS } from "./outages.ts";
-import { type Cause, ofDoublings, ofFailure, ofLoss, ofPowerCut } from "./triggers.ts";
+import { watchdogResetsOf } from "./sbd.ts";
+import {
+  type Cause,
+  isOfAllNodes,
+  ofDoublings,
+  ofFailure,
+  ofLine,
+  ofLoss,
+  ofPowerCut,
+} from "./triggers.ts";
 import { doublingsOf } from "./twice.ts";
 import type { Absence, Incident } from "./types.ts";
 import { durationText } from "./words.ts";
@@ -15,6 +24,8 @@ import { durationText } from "./words.ts";
 const MOST_ITEMS = 20;
 /** Nodes that are lost within this time probably have one cause. */
 const TOGETHER_MS = 10_000;
+/** Nodes that one change of the ring has dropped are recorded within this time. */
+const SAME_RING_MS = 1_000;
 
 interface Fault extends Cause {
   knownMs: number;
@@ -38,7 +49,7 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
     // Several stops may fail on one node. Its other services' outages are listed only once.
     for (const other of askers) other.push({ ...fault, absences: [] });
   }
-  return series.map(incidentOf);
+  return series.map((each) => incidentOf(each, facts));
 }
 
 /** Whether the fault is a fencing that a failed stop of this incident has led to, or the loss of the node through it. */
@@ -70,23 +81,28 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
   }
   if (target !== undefined)
     return earlier.some((each) => each.target === target || each.loss?.node === target);
-  const first = earlier.find((each) => each.loss !== undefined || isQuorumLoss(each));
+  const isOfNetwork = (each: Fault): boolean => each.message.code === "network-check-failed";
+  const first = earlier.find(
+    (each) => each.loss !== undefined || isQuorumLoss(each) || isOfNetwork(each),
+  );
+  if (isOfNetwork(fault) && first && knownMs - first.knownMs <= TOGETHER_MS) return true;
   if (isQuorumLoss(fault)) return first !== undefined;
   // The addresses of one network are lost together, and the next node's fault is a new one.
-  const keys = message.code === "network-check-failed" ? ["node"] : ["name", "resource"];
+  const keys = isOfNetwork(fault) ? ["node"] : ["name", "resource"];
   if (message.code === "service-check-failed") keys.push("why");
   const keyOf = ({ code, values }: Message): string =>
     JSON.stringify([code, keys.map((key) => values[key])]);
   if (loss === undefined) return earlier.some((each) => keyOf(each.message) === keyOf(message));
-  if (loss.message.code === "already-down" && earlier[0]!.message.code === "power-cut") return true;
+  if (loss.message.code === "already-down" && isOfAllNodes(earlier[0]!)) return true;
   if (first !== undefined) return knownMs - first.knownMs <= TOGETHER_MS;
   return earlier.some(
     (each) => (isFenced(loss) && each.target === loss.node) || each.failure?.resource === loss.node,
   );
 }
 
+/** Or a reset by the watchdog, which mostly follows from one. */
 function isQuorumLoss({ message }: Fault): boolean {
-  return message.code === "no-quorum" || message.code === "no-vote";
+  return ["no-quorum", "no-vote", "node-reset", "all-reset"].includes(message.code);
 }
 
 function isFenced({ byFencing, message }: Loss): boolean {
@@ -108,6 +124,7 @@ function faultsOf(facts: Facts, sinceMs: number): Fault[] {
     .map((loss) => ({ ...known(ofLoss(loss, facts)), atMs: loss.silentMs }));
   const others = [
     ...facts.powerCuts.map(ofPowerCut),
+    ...untoldResets(facts),
     ...ofDoublings(doublingsOf(facts)),
     ...facts.operations.filter((each) => faultOf(each) !== null).map(ofFailure),
   ];
@@ -122,14 +139,44 @@ function faultsOf(facts: Facts, sinceMs: number): Fault[] {
   return [...losses, ...outages, ...others.map(known), ...fencings];
 }
 
-function incidentOf(faults: Fault[]): Incident {
+/** A node's own records tell of its reset, but not of its loss. */
+function untoldResets({ lines, losses, powerCuts }: Facts): Cause[] {
+  return watchdogResetsOf(lines).flatMap(({ node, atMs, reason }) => {
+    const isTold =
+      losses.some(
+        (loss) => loss.node === node && loss.reset && Math.abs(loss.atMs - atMs) < RELAPSE_MS,
+      ) ||
+      powerCuts.some(({ resets }) =>
+        resets.some((each) => each.node === node && each.atMs === atMs),
+      );
+    return isTold
+      ? []
+      : { atMs, message: say("node-reset", { node, reason }), remedy: [], isFault: true };
+  });
+}
+
+/** Of several nodes that fall silent together, take the quorum along and are not fenced, none is more to blame than the network. */
+function ownIsolation(faults: Fault[], facts: Facts): Cause | null {
+  const losses = faults.flatMap(({ loss }) => loss ?? []);
+  const isThen = ({ atMs }: { atMs: number }): boolean =>
+    Math.abs(atMs - losses[0]!.atMs) < SAME_RING_MS;
+  if (losses.length < 2 || losses.some((loss) => loss.fenced || !isThen(loss))) return null;
+  const line = facts.lines.find((each) => isQuorum(each, "lost") && isThen(each));
+  return line === undefined ? null : ofLine(line, facts);
+}
+
+function incidentOf(faults: Fault[], facts: Facts): Incident {
   // A fencing or a loss of quorum can be recorded before the loss of the node, which tells more.
   const first =
     faults.find(
       (each) =>
         each.target === undefined && !isQuorumLoss(each) && (each.loss || each === faults[0]),
     ) ?? faults[0]!;
-  const events = distinct([first, ...faults].map(({ message }) => message)).slice(1);
+  const reset = faults.find(
+    ({ message }) => message.code === "node-reset" || message.code === "all-reset",
+  );
+  const cause = reset ?? ownIsolation(faults, facts) ?? first;
+  const events = distinct([cause, ...faults].map(({ message }) => message)).slice(1);
   const absences = faults.flatMap((fault) => fault.absences ?? []);
   const isOver = ({ toMs }: Absence): number => Number(toMs !== null);
   const remedy = distinct(faults.flatMap((fault) => fault.remedy));
@@ -137,7 +184,7 @@ function incidentOf(faults: Fault[]): Incident {
     atMs: first.atMs,
     absences: absences.sort((a, b) => isOver(a) - isOver(b)),
     messages: {
-      cause: first.message,
+      cause: cause.message,
       events: someOf(events, MOST_ITEMS),
       remedy: someOf(remedy, MOST_ITEMS),
     },

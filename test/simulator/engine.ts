@@ -88,6 +88,8 @@ export class Engine {
       operationLimit: 4,
       agentEnv: { ...machine.defaults },
       forcedStarts: machine.forcedStarts,
+      watchdogProof: machine.watchdogProof,
+      usesDlm: () => machine.usesDlm,
       timeZone: timeZone(context.zone),
       random: () => random.uint32(),
       uuid: () => random.uuid(),
@@ -220,6 +222,11 @@ export class Engine {
       case "known-dead":
         this.#context.ring.knownDead(this.#machine.nodeId, effect.silence);
         return;
+      case "ask-contact":
+        this.#context.ring.contact?.(this.#machine.nodeId, effect.leaving, (contact) =>
+          this.step({ type: "contact", askedMs: effect.askedMs, contact }),
+        );
+        return;
       case "panic":
         this.#context.queue.after(0, () => this.#machine.powerOff());
         return;
@@ -230,7 +237,10 @@ export class Engine {
         this.#machine.watchdog(effect.order);
         return;
       case "sbd-report":
-        this.#machine.sbd!.report = { ...effect.report, atMs: this.#context.queue.nowMs };
+        this.#machine.sbd!.report = {
+          ...effect.report,
+          atMs: this.#context.queue.nowMs - this.#machine.suspendedMs,
+        };
         return;
       case "kill":
         this.#kills.get(effect.run)?.();

@@ -1,4 +1,5 @@
 import { ExitCode, type Instant } from "../../internal/base/mod.ts";
+import type { ClusterEvent } from "../../internal/events/mod.ts";
 import type { FenceAgentInfo } from "../../internal/fencer/mod.ts";
 import {
   beginLife,
@@ -8,6 +9,7 @@ import {
   type Node,
   type NodeEffect,
 } from "../../internal/node/mod.ts";
+import type { WatchdogProof } from "../../internal/sbd/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { Engine } from "./engine.ts";
@@ -89,6 +91,7 @@ export class Machine {
   sbd: SimulatedWatcher | null = null;
   /** Told of each effect of its engine, before that is carried out. */
   onEffect: ((effect: NodeEffect) => void) | null = null;
+  onWatcherEvent: ((event: ClusterEvent) => void) | null = null;
   powered = false;
   ringRuns = false;
   /** Nobody starts its engine for now: after a boot it is in the ring without one. */
@@ -129,6 +132,12 @@ export class Machine {
   /** A container tells the uptime of its host, which is longer than its own by this much. */
   hostUptimeMs = 0;
   readonly forcedStarts = new Set<string>();
+  /** Its watchdog device needs so many times its timeout. */
+  watchdogFactor = 1;
+  watchdogProof: WatchdogProof | null = null;
+  usesDlm = false;
+  /** For so long its clocks have stood still, in all. */
+  suspendedMs = 0;
 
   constructor(nodeId: number, name: string, context: MachineContext, disk = EMPTY_CIB) {
     this.disk = new SimulatedDisk(context.queue, context.random, tree(disk), tree(EMPTY_CIB));
@@ -211,7 +220,9 @@ export class Machine {
     this.#cancelWatchdog();
     const { watchdogMs, queue } = this.#context;
     if (order === "disarm" || watchdogMs === null) return;
-    this.#cancelWatchdog = queue.after(watchdogMs, () => this.#context.reset(this));
+    this.#cancelWatchdog = queue.after(this.watchdogFactor * watchdogMs, () =>
+      this.#context.reset(this),
+    );
   }
 
   /** The whole machine stands still (a virtual machine that is not scheduled) and goes on later. */
@@ -220,6 +231,19 @@ export class Machine {
     this.#paused = [];
     this.#engine?.pause();
     this.#context.ring.pause(this.nodeId);
+  }
+
+  /** A pause by the hypervisor, in which the machine's clocks and its watchdog stand still too. */
+  suspend(forMs: number): void {
+    this.pause();
+    this.#cancelWatchdog();
+    this.#context.queue.after(forMs, () => {
+      this.suspendedMs += forMs;
+      this.#bootMs += forMs;
+      this.#context.ring.setClockBack?.(this.nodeId, forMs);
+      this.watchdog("feed");
+      this.resume();
+    });
   }
 
   resume(): void {

@@ -58,7 +58,6 @@ export class SbdSite {
     if (receiver === undefined) return done(1);
     const [life, receiverLife] = [sender.lives, receiver.lives];
     const wasUp = receiver.powered;
-    const begunMs = cluster.queue.nowMs;
     const clock = sender.sbd!.processClock(() => sender.lives === life);
     const ports = [...this.disks].map(([path, disk]) => {
       const port = disk.port(by, () => sender.lives === life);
@@ -83,7 +82,7 @@ export class SbdSite {
           cluster.note(by, "device", `wrote a poison pill for ${target} that no node waits for`);
           return done(0);
         }
-        this.#survivedWithServices(receiver, by, begunMs);
+        cluster.wrong(`${target} counts as fenced by ${by}'s poison pill, and runs services`);
       }
       for (const tell of cluster.onConfirmed) tell(target, action);
       cluster.fenced.push({ atMs: cluster.queue.nowMs, target, by, action });
@@ -95,16 +94,6 @@ export class SbdSite {
       if (sender.lives === life) sender.whenRunning(() => done(null));
     });
     sender.agents.add(end);
-  }
-
-  #survivedWithServices({ name, cleanStartMs }: Machine, by: string, begunMs: number): void {
-    const cluster = this.#cluster;
-    const text = `${name} counts as fenced by ${by}'s poison pill, and runs services`;
-    if (cleanStartMs <= begunMs || !this.lacksDisks(name)) return cluster.wrong(text);
-    cluster.knownLimits.push(
-      `L92, an engine was started without the disks during its fencing: ${text}`,
-    );
-    cluster.world.undead.add(name);
   }
 }
 
@@ -150,8 +139,12 @@ export class SimulatedWatcher {
   /** Starts it unless it runs, as systemd does before the engine. True once the engine may start. */
   require(): boolean {
     if (this.#state !== "off") return this.#state === "ready";
-    const devices = [...this.#cluster.sbd!.disks.keys()].join(";");
-    const settings = readSettings({ SBD_DEVICE: devices }, this.#machine.name);
+    const devices = [...(this.#cluster.sbd?.disks.keys() ?? [])].join(";");
+    const variables = {
+      SBD_DEVICE: devices,
+      SBD_WATCHDOG_TIMEOUT: `${this.#cluster.watchdogMs! / 1000}`,
+    };
+    const settings = readSettings(variables, this.#machine.name);
     if (!settings.ok) throw new Error(settings.error);
     this.#state = "starting";
     new Watcher(settings.value, this.#ports(++this.#process), this.status).start();
@@ -197,7 +190,11 @@ export class SimulatedWatcher {
         cancelled = true;
       };
     };
-    return { ...queueClock(queue), timer };
+    return {
+      ...queueClock(queue),
+      monotonicMs: () => queue.nowMs - this.#machine.suspendedMs,
+      timer,
+    };
   }
 
   #end(): void {
@@ -219,7 +216,8 @@ export class SimulatedWatcher {
     return {
       clock: this.processClock(lives, run),
       log: {
-        write: (level, message) => {
+        write: (level, message, event) => {
+          if (event !== undefined) machine.onWatcherEvent?.(event);
           byPill ||= message.includes("): poison pill: ");
           cluster.note(machine.name, level, message);
         },

@@ -53,6 +53,7 @@ const tools = [
   "check",
   "service-output",
   "init",
+  "setup",
   "status",
 ].map((name) => `command-support/${name}`);
 
@@ -83,7 +84,7 @@ const allowed: Record<string, string[]> = {
   check: [...node, ...reading, "status"],
   pcs: [...node, ...reading, "status", "check", "secrets"],
   secrets: xml,
-  init: [...base, "corosync-conf", "fencer", "sbd", "secrets"],
+  init: [...base, "corosync-conf", "fencer", "qdevice", "sbd", "secrets"],
   changes: [...cib, "secrets"],
   "config-file": [...cib, "scheduler", "secrets", ...reading, "pcs", "status", "work"],
   timeline: [...node, ...reading, "secrets"],

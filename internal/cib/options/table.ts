@@ -9,6 +9,8 @@ export interface ClusterOption extends KnownOption, OptionType<unknown> {
   unchecked?: boolean;
   /** Why setting it changes nothing. */
   noEffect?: string;
+  /** Pacemaker lacks it, so the lists that imitate Pacemaker's leave it out. */
+  own?: boolean;
 }
 
 const { yes, no, text, integer, score, percentage, duration, timeout, select } = OptionTypes;
@@ -177,6 +179,15 @@ export const CLUSTER_OPTIONS = [
       "longer than SBD_WATCHDOG_TIMEOUT on every node.",
   },
   {
+    name: "watchdog-lease",
+    ...no,
+    own: true,
+    short: "Let a node that has stopped its services outlive the loss of quorum",
+    long:
+      "For fencing by watchdog alone. The wait for a watchdog that was proven is then derived from its " +
+      "measured time, and stonith-watchdog-timeout applies to the others. Pacemaker lacks this option.",
+  },
+  {
     name: "stonith-max-attempts",
     newName: "fencing-max-attempts",
     ...positive(score("10")),
@@ -320,3 +331,13 @@ export const RENAMED_OPTIONS: readonly ClusterOption[] = CLUSTER_OPTIONS.flatMap
     return { ...option, name: option.newName, long, advanced: true };
   },
 );
+
+export const OWN_OPTION_NAMES: readonly string[] = CLUSTER_OPTIONS.flatMap(
+  (option: ClusterOption) => (option.own ? option.name : []),
+);
+
+/** Valid, but left out of the lists that imitate those of Pacemaker 3.0.0. */
+export const UNLISTED_OPTIONS: readonly ClusterOption[] = [
+  ...RENAMED_OPTIONS,
+  ...CLUSTER_OPTIONS.filter((option: ClusterOption) => option.own),
+];

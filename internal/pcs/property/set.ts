@@ -1,6 +1,7 @@
 import {
   BOOTSTRAP_SET,
   findClusterOption,
+  OWN_OPTION_NAMES,
   parseDuration,
   parseIntervalMs,
   usualNvpairs,
@@ -126,7 +127,9 @@ export async function checkProperties(
   context: PcsContext,
   forced: boolean,
 ): Promise<{ names: string[]; reports(name: string, value: string): Promise<Report[]> }> {
-  const known = (await propertyMetadata(context)).filter(({ name }) => !READ_ONLY.includes(name));
+  const known = (await propertyMetadata(context, OWN_OPTION_NAMES)).filter(
+    ({ name }) => !READ_ONLY.includes(name),
+  );
   const fed =
     usualNvpairs(crmConfigOf(await context.cib()), "cluster_property_set").get("have-watchdog") ===
     "true";

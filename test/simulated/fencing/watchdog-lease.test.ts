@@ -1,0 +1,314 @@
+/** The clusters of `muster init`, with watchdog-lease. test/simulator/watchdogs judges every reset and every start. */
+
+import { expect, setDefaultTimeout, test } from "bun:test";
+import { WATCHDOG_FAULTS } from "../../simulator/watchdogs/faults.ts";
+import { type SiteOptions, WatchdogSite } from "../../simulator/watchdogs/site.ts";
+
+setDefaultTimeout(120_000);
+
+const siteOf = (options: Partial<SiteOptions> = {}): WatchdogSite =>
+  new WatchdogSite({ seed: 1, nodes: 3, watchdogs: "proven", ...options });
+
+function secondsUntil({ cluster }: WatchdogSite, holds: () => boolean): number {
+  const fromMs = cluster.elapsedMs;
+  expect(cluster.runUntil(holds, 120_000)).toBe(true);
+  return (cluster.elapsedMs - fromMs) / 1000;
+}
+
+const isServing =
+  ({ cluster }: WatchdogSite) =>
+  () =>
+    ["app", "web"].every((id) => cluster.world.where(id).length > 0);
+
+test.each(Object.entries(WATCHDOG_FAULTS))("%s", (_, strike) => {
+  for (const nodes of [2, 4]) {
+    const site = siteOf({ nodes });
+    strike(site);
+    site.repair();
+    expect(site.cluster.world.violations).toEqual([]);
+  }
+});
+
+test.each([
+  [3, "proven", 22, 25],
+  [2, "proven", 21, 25],
+  [3, "slow", 32, 35],
+  [3, "unproven", 32, 35],
+  [2, "unproven", 32, 35],
+] as const)(
+  "%d nodes with %s watchdogs fail over in %d to %d s",
+  (nodes, watchdogs, least, most) => {
+    const site = siteOf({ nodes, watchdogs });
+    site.strike(`power-off ${site.holder}`);
+    expect(secondsUntil(site, isServing(site))).toBeWithin(least, most);
+  },
+);
+
+test("the waits for two nodes overlap, even if they are fenced in turn", () => {
+  const site = siteOf({ nodes: 5, properties: { "concurrent-fencing": "false" } });
+  site.strike("power-off holder:app holder:web");
+  expect(secondsUntil(site, isServing(site))).toBeLessThan(33);
+});
+
+test.each<[string, (site: WatchdogSite) => unknown]>([
+  [
+    "unmanaged or in maintenance",
+    (site) => {
+      site.strike("meta app target-role Stopped");
+      site.cluster.run(2_000);
+      site.strike("meta app is-managed false");
+    },
+  ],
+  ["unmanaged or in maintenance", (site) => site.strike("meta app maintenance true")],
+  ["unmanaged or in maintenance", (site) => site.strike("maintenance node3 on")],
+  ["may be migrating", (site) => site.strike("meta app allow-migrate true")],
+  ["it uses DLM", ({ cluster }) => Object.assign(cluster.machine("node3"), { usesDlm: true })],
+  [
+    "the state of app is not known",
+    ({ cluster }) => cluster.machine("node3").forcedStarts.add("app"),
+  ],
+  ["has stopped reporting", (site) => site.strike("pause-engine node3")],
+  ["has no quorum", (site) => site.strike("option no-quorum-policy ignore")],
+  ["has no quorum", (site) => site.strike("option watchdog-lease false")],
+])("an idle node that is cut off is reset: %s (%#)", (reason, doubt) => {
+  const site = siteOf();
+  expect(site.cluster.world.activeOn("node3")).toEqual([]);
+  doubt(site);
+  site.cluster.run(2_000);
+  site.cutOff("node3");
+  expect(secondsUntil(site, () => site.watch.resets.includes("node3"))).toBeLessThan(19);
+  expect(site.cluster.log.find((line) => line.includes("takes this machine down"))).toContain(
+    reason,
+  );
+});
+
+test("a start that reaches an idle node after its lease is not carried out", () => {
+  // Only with a longer watchdog can an engine hang beyond its lease and live.
+  const site = siteOf({ watchdogMs: 15_000 });
+  const { cluster } = site;
+  site.strike("agent node1/app/stop takes=2000");
+  site.strike("standby node2 on");
+  site.strike("ban web node3");
+  cluster.run(5_000);
+  site.strike("ban app node1");
+  cluster.run(1_500);
+  site.strike("pause-engine node3", 9_000);
+  cluster.run(1_000);
+  site.cutOff("node3");
+  cluster.run(60_000);
+  expect(cluster.log.join()).toContain("app_start_0 is not carried out");
+  expect([cluster.world.where("app"), cluster.world.violations]).toEqual([[], []]);
+});
+
+test("waiting does not fence a node whose watchdog has failed its test", () => {
+  const site = siteOf();
+  site.cluster.machine("node3").watchdogProof = "failed";
+  site.strike("shut-down node3", 2_000);
+  site.repair();
+  site.strike("power-off node3");
+  for (const node of ["node1", "node2"]) {
+    site.cluster.run(40_000);
+    site.strike(`kill-engine ${node}`, 500);
+  }
+  site.cluster.run(120_000);
+  expect(site.cluster.log.join()).toContain("has failed its test");
+  expect(site.cluster.log.join()).not.toContain("assumed complete");
+  const isRecorded = (): boolean =>
+    Boolean(site.cluster.machine("node1").node?.cib.byId("watchdog-proof-3-value"));
+  expect(isRecorded()).toBe(true);
+  site.cluster.machine("node3").watchdogProof = 10_000;
+  site.repair();
+  expect(isRecorded()).toBe(false);
+});
+
+test("engines that stop without their rings take no quorum along, and stop no service elsewhere", () => {
+  const site = siteOf();
+  site.strike("shut-down node2 node3");
+  site.cluster.run(60_000);
+  expect(
+    site.cluster.world.trace.filter(({ node, action }) => node === "node1" && action === "stop"),
+  ).toEqual([]);
+});
+
+test("a stop that a new DC repeats during a shutdown gets nobody reset", () => {
+  const site = siteOf({ nodes: 5 });
+  const { cluster } = site;
+  for (const node of ["node4", "node5"]) site.halt(node);
+  cluster.run(5_000);
+  site.strike("agent */app/stop takes=40000");
+  for (const node of ["node1", "node2", "node3"]) site.halt(node);
+  cluster.run(2_000);
+  site.strike("power-on node5");
+  cluster.run(100_000);
+  expect(
+    cluster.log.filter((line) => line.includes("Initiating stop operation app")).length,
+  ).toBeGreaterThan(1);
+  expect(site.watch.resets).toEqual([]);
+});
+
+test("a node that returns just as its fencing begins is not ordered to reset", () => {
+  const site = siteOf({ nodes: 5 });
+  const { cluster } = site;
+  site.strike("cut node1 node2 | node3 | node4 node5");
+  cluster.run(30_000);
+  const lines = cluster.log.length;
+  site.strike("cut node1 node2 node3 | node4 node5", 6_000);
+  secondsUntil(site, () => cluster.log.slice(lines).join().includes("Quorum acquired"));
+  cluster.run(4_000);
+  // node2 takes up the fencing of node4 and node5 when they are in the ring, but have not joined.
+  site.strike("pause-engine node2", 5_000);
+  site.strike("pause-engine node4", 7_000);
+  cluster.run(60_000);
+  expect(cluster.log.join()).toContain("has rejoined the cluster");
+  expect([site.watch.resets, cluster.world.violations]).toEqual([[], []]);
+});
+
+test("a leaving node does not wait for services that nobody is going to stop", () => {
+  const site = siteOf();
+  site.strike("maintenance node1 on");
+  site.cluster.run(2_000);
+  for (const node of ["node2", "node3"]) site.halt(node);
+  expect(
+    secondsUntil(site, () => site.cluster.machines.slice(1).every(({ powered }) => !powered)),
+  ).toBeLessThan(15);
+});
+
+test.each([2, 3])(
+  "L110: of %d nodes, one whose clocks stood still is reset as soon as it meets the others",
+  (nodes) => {
+    const site = siteOf({ nodes });
+    const { cluster, holder } = site;
+    cluster.machine(holder).suspend(60_000);
+    cluster.run(60_000);
+    const [heir] = cluster.world.where("app").filter((node) => node !== holder);
+    const seconds = secondsUntil(site, () => site.watch.resets.includes(holder));
+    expect(seconds).toBeLessThan(2);
+    const lines = cluster.log.length;
+    site.cutOff(holder);
+    cluster.run(60_000);
+    expect(cluster.log.slice(lines).join()).toContain(`by ${holder} assumed complete`);
+    site.repair();
+    expect(
+      cluster.world.trace.filter(({ node, action }) => node === heir && action === "stop"),
+    ).toEqual([]);
+  },
+);
+
+test.each([
+  [3, "node2 node3"],
+  [5, "node3 node4"],
+])("of %d nodes, a one-way loss between %s leaves the service on node1 alone", (nodes, ends) => {
+  const site = siteOf({ nodes });
+  site.strike(`cut-one-way ${ends}`);
+  site.cluster.run(60_000);
+  expect(site.watch.resets).not.toContain("node1");
+  expect(site.holder).toBe("node1");
+});
+
+test.each(["fenced", "shut down"])(
+  "when quorum returns, a peer that was %s before counts as unseen",
+  (how) => {
+    const site = siteOf({ nodes: 2 });
+    const { cluster } = site;
+    if (how === "fenced") site.strike("power-off node2");
+    else site.halt("node2");
+    cluster.run(40_000);
+    site.strike("cut node1 | node2");
+    site.strike("cut-arbitrator node1", 130_000);
+    cluster.run(40_000);
+    site.strike("power-on node2");
+    cluster.run(120_000);
+    expect(site.holder).toBe("node2");
+    site.strike("agent node2/app/stop takes=8000");
+    site.strike("cut-arbitrator node2");
+    cluster.run(90_000);
+    expect([site.holder, cluster.world.violations]).toEqual(["node1", []]);
+  },
+);
+
+/** node2 serves alone, and node1, which has fenced it before, returns in 10 s. */
+function fencedInTurn(): WatchdogSite {
+  const site = siteOf({ nodes: 2 });
+  site.cutOff("node2", 60_000);
+  site.cluster.run(60_001);
+  site.cutOff("node1", 90_000);
+  site.cluster.run(80_000);
+  return site;
+}
+
+test("nodes that have fenced each other in turn merge without harm", () => {
+  const site = fencedInTurn();
+  site.cluster.run(70_000);
+  expect([site.holder, site.watch.resets, site.cluster.world.violations]).toEqual([
+    "node2",
+    [],
+    [],
+  ]);
+});
+
+test("an outlived fencing does not count against later changes", () => {
+  const site = fencedInTurn();
+  const { cluster } = site;
+  cluster.cib("node2", {
+    operation: "create",
+    scope: "crm_config",
+    input: '<cluster_property_set id="later"/>',
+  });
+  cluster.run(2_000);
+  site.strike("power-off node2");
+  cluster.run(10_000);
+  site.repair();
+  expect(cluster.machine("node1").node?.cib.byId("later")?.id).toBe("later");
+});
+
+test("the wait covers an unproven watchdog that needs twice its timeout", () => {
+  const site = siteOf({ nodes: 2, watchdogs: "unproven" });
+  const { cluster } = site;
+  cluster.machine("node1").watchdogFactor = 2;
+  site.strike("agent node1/app/stop takes=55000");
+  site.cutOff("node1");
+  cluster.run(11_000);
+  site.strike("pause-watcher node1");
+  cluster.run(60_000);
+  expect([site.holder, cluster.world.violations]).toEqual(["node2", []]);
+});
+
+test.each([
+  "meta app allow-migrate true",
+  "meta web is-managed false",
+  "option no-quorum-policy freeze",
+])("the last node outlives the shutdown of the others: %s", (setting) => {
+  const site = siteOf();
+  site.strike(setting);
+  for (const node of ["node2", "node3"]) {
+    site.cluster.run(20_000);
+    site.halt(node);
+  }
+  site.cluster.run(45_000);
+  expect([site.watch.resets, site.cluster.world.activeOn("node1")]).toEqual([[], []]);
+});
+
+test("a node that was stopped in maintenance is not taken for reset after a time without quorum", () => {
+  const site = siteOf({ nodes: 2 });
+  const { cluster } = site;
+  for (const line of ["maintenance node1 on", "shut-down node1"]) {
+    site.strike(line);
+    cluster.run(10_000);
+  }
+  site.cutOff("node1");
+  cluster.run(20_000);
+  site.strike("cut-arbitrator node2", 15_000);
+  cluster.run(90_000);
+  expect(["app", "web"].map((id) => cluster.world.where(id))).toEqual([["node1"], ["node2"]]);
+});
+
+test("nodes that boot at the same moment know each other's proofs", () => {
+  const site = siteOf({ seed: 1138 });
+  for (const name of site.names.toReversed()) {
+    site.halt(name);
+    site.cluster.run(15_000);
+  }
+  site.repair();
+  site.strike("power-off node2");
+  expect(secondsUntil(site, isServing(site))).toBeWithin(22, 25);
+});
