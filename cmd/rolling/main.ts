@@ -167,7 +167,7 @@ async function begin(
     throw new Refusal("not started: there is no terminal for the confirmation; add --yes");
   if (!/^y(es)?$/i.test(answer.trim())) throw new Refusal("not started: you did not answer yes");
   // Another job may have begun while the question was open.
-  const other = firstOf(objections(await requireCluster(), { kind: "change" }));
+  const other = firstOf(objections(await requireCluster(BUSY_MS), { kind: "change" }));
   if (other !== null) throw new Refusal(`not started: ${other}`);
   return launch(last, run);
 }

@@ -1,6 +1,6 @@
 /** Carries out the plan of a drill. */
 import { type Result, shell } from "../base/mod.ts";
-import { DRILL_CONSTRAINT, drillConstraintIn, LEASE_MS, propertiesOf } from "../cib/mod.ts";
+import { DRILL_CONSTRAINT, drillConstraintIn, propertiesOf } from "../cib/mod.ts";
 import { placementOf, lostSince as stoppedSince } from "../forecast/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import {
@@ -87,14 +87,14 @@ export class Drill {
       // The DC may delete it at the same moment, which fails the first attempt.
       if (!(await letGo()).ok && !(await letGo()).ok)
         site.print(
-          `The constraint ${DRILL_CONSTRAINT} could not be removed now. It expires within ${LEASE_MS / 1000} s, and the cluster then deletes it.`,
+          `The constraint ${DRILL_CONSTRAINT} could not be removed now. It expires within ${Math.round((lock.leaseEndMs() - site.nowMs()) / 1000)} s, and the cluster then deletes it.`,
         );
     }
   }
 
   async #moveOne(move: Move, start: Snapshot, recoveryMs: number): Promise<void> {
     const begunMs = this.#site.nowMs();
-    const written = await this.#lock.edit((cib) => orderMove(cib, move, begunMs + LEASE_MS));
+    const written = await this.#lock.edit((cib) => orderMove(cib, move, this.#lock.leaseEndMs()));
     if (!written.ok)
       throw new DrillFailure(
         `the constraint ${DRILL_CONSTRAINT} could not be written: ${written.error.trim()}`,

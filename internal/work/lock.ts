@@ -5,6 +5,8 @@ import { english } from "../messages/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { Clock } from "./until.ts";
 
+const LONGEST_LEASE_MS = 300_000;
+
 /** The process that runs a job. */
 export interface Runner extends Clock {
   user: string;
@@ -23,6 +25,8 @@ export interface Store {
 }
 
 export interface Lock extends Job {
+  /** When a lease that begins now ends. */
+  leaseEndMs(): number;
   /** Changes the CIB, but never during a renewal. */
   edit(change: (cib: Element) => void): Promise<Result<null>>;
   /** From now on, the leases of these elements are renewed with the lock. Resolves when no earlier renewal is under way. */
@@ -47,7 +51,9 @@ export async function withLock<T>(
   let leased: (cib: Element) => Element[] = () => [];
   let last = Promise.resolve<Result<null>>(ok(null));
   const edit: Lock["edit"] = (change) => (last = last.then(() => amend(store, change)));
-  const extend = (element: Element): Element => leaseUntil(runner.nowMs() + LEASE_MS, element);
+  let [leaseMs, renewedMs] = [LEASE_MS, runner.elapsedMs()];
+  const leaseEndMs = (): number => runner.nowMs() + leaseMs;
+  const extend = (element: Element): Element => leaseUntil(leaseEndMs(), element);
   const recordIn = (cib: Element): Element | null => cib.ensure("status").child(JOB_RECORD, job.id);
   const sign = (cib: Element): Element =>
     extend(recordIn(cib) ?? cib.ensure("status").append(new Element(JOB_RECORD, job)));
@@ -63,7 +69,12 @@ export async function withLock<T>(
   const signed = await edit(sign);
   const stopRenewing = runner.every(LEASE_MS / 3, () => {
     if (signed.ok) void edit(sign);
-    return edit((cib) => leased(cib).map(extend));
+    return edit((cib) => {
+      // On an overloaded node the renewals come late, and the lease has to outlast the next delay.
+      leaseMs = Math.min(LONGEST_LEASE_MS, Math.max(leaseMs, 2 * (runner.elapsedMs() - renewedMs)));
+      renewedMs = runner.elapsedMs();
+      leased(cib).map(extend);
+    });
   });
   const keep: Lock["keep"] = (elements) => {
     leased = elements;
@@ -74,7 +85,7 @@ export async function withLock<T>(
     if (!signed.ok && !/permission denied/i.test(signed.error))
       return err(`the lock for planned work could not be written: ${signed.error.trim()}`);
     const rival = await whyNot();
-    return rival === null ? ok(await work({ ...job, edit, keep })) : err(rival);
+    return rival === null ? ok(await work({ ...job, edit, keep, leaseEndMs })) : err(rival);
   } finally {
     stopRenewing();
     await edit((cib) => recordIn(cib)?.remove());

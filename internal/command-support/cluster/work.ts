@@ -1,7 +1,9 @@
 /** The live cluster, as planned work reads and changes it. */
+
 import { callEngine } from "../../host/clients/mod.ts";
 import { namedVotes, quorumText } from "../../pcs/mod.ts";
 import { unpackStatus } from "../../scheduler/mod.ts";
+import type { Absence } from "../../status/mod.ts";
 import { POLL_MS, type Snapshot } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { liveCib, runToolAgainst } from "../pcs/mod.ts";
@@ -9,13 +11,22 @@ import { now, readCib, readOverview } from "./cluster.ts";
 
 const EDIT_ATTEMPTS = 10;
 
-/** Waits up to `idleMs` for the cluster to become idle. Null if it does not run here. */
+/** Waits up to `idleMs` for the cluster to become idle, and twice as long for an engine that is slow to answer. Null if it does not run here. */
 export async function look(idleMs = POLL_MS): Promise<Snapshot | null> {
+  for (const endMs = performance.now() + 2 * idleMs; ; await Bun.sleep(POLL_MS)) {
+    const seen = await lookOnce(idleMs);
+    if (typeof seen !== "string") return seen;
+    if (seen !== "silent" || performance.now() >= endMs) return null;
+  }
+}
+
+async function lookOnce(idleMs: number): Promise<Snapshot | Absence> {
   const idle = await callEngine("waitIdle", { timeoutMs: idleMs }, { timeoutMs: idleMs + 5_000 });
   // The CIB is read last: whoever sees that a node has left must also see the step that explains it.
   const facts = await readOverview();
   const cib = await readCib();
-  if (!cib.ok || facts.engine !== "running") return null;
+  if (facts.engine !== "running") return facts.engine;
+  if (!cib.ok) return cib.error;
   // Inside this process, whose executable the script may have replaced.
   const text = await quorumText((argv) => runToolAgainst(async () => null, argv, ""));
   const votes = namedVotes(cib.value, text);

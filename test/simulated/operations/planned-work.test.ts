@@ -257,3 +257,10 @@ test("a health check that pauses for a promotion does not end a drill", async ()
   cluster.world.script("*/db/promote", { takesMs: 2_000 });
   expect(await drillAt(siteOn(cluster, "node3"))).toBeNull();
 });
+
+test("the lease grows on a node that renews it late", async () => {
+  const { site } = start();
+  const stallsMs = [25_000, 35_000];
+  const pause = () => site.pause(stallsMs.shift() ?? 45_000);
+  expect(await drillAt({ ...site, pause })).toBeNull();
+});
