@@ -73,7 +73,7 @@ test("a node that returns unfenced with its service still running has caused no 
   cluster.run(10_000);
   cluster.ring.heal();
   cluster.run(30_000);
-  expect([cluster.world.where("s"), listed()]).toEqual([["node2"], ["silent"]]);
+  expect([cluster.world.where("s"), listed()]).toEqual([["node2"], ["no-quorum"]]);
 });
 
 test("each stray copy is one incident on every node", () => {
