@@ -95,8 +95,8 @@ describe("a program", () => {
 
 test.each([
   ["localhost:80", "is not understood"],
-  ["/bin/true", "is not understood"],
-  [`${CHECK_FOLDER}/../x`, "is not understood"],
+  ["/bin/true", "cannot be run"],
+  [`${CHECK_FOLDER}/../x`, "cannot be run"],
   ["tcp://localhost", "names no port"],
   ["http://me:secret@localhost/", "cannot hold a user or password"],
 ])("%s is refused", (text, why) => {
