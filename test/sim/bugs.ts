@@ -61,7 +61,7 @@ export const BUGS: readonly Bug[] = [
     from: "return fromMs +",
     to: "return fromMs - 3_000 +",
     watchdogs: true,
-    kinds: ["cut-off-with-a-bad-stop"],
+    kinds: ["cut-off-and-hung"],
     says: "counts as fenced, and runs",
   },
   {
