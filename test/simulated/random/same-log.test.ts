@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "de611f5c9f40625f81e0c1d2095054a9cb5c54b566146a9529896eef0aa5b587";
+const HASH = "4b54e2b79bcd82752433b312c425b79fd3e43aa03056bd918be2580c8fe6c6c6";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
