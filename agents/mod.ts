@@ -2,6 +2,7 @@
 import type { BuiltinAgents } from "../internal/host/agents/mod.ts";
 import ipaddr2 from "./heartbeat/IPaddr2.sh" with { type: "text" };
 import lib from "./lib.sh" with { type: "text" };
+import { postgresql } from "./muster/postgresql/parts.ts";
 import process from "./muster/process.sh" with { type: "text" };
 import attribute from "./pacemaker/attribute.sh" with { type: "text" };
 import clusterMon from "./pacemaker/ClusterMon.sh" with { type: "text" };
@@ -21,6 +22,7 @@ const script = (text: string): { script: string } => ({ script: `${lib}\n${text}
 
 export const builtinAgents: BuiltinAgents = {
   "ocf:heartbeat:IPaddr2": script(ipaddr2),
+  "ocf:muster:postgresql": script(postgresql),
   "ocf:muster:process": script(process),
   "ocf:pacemaker:ClusterMon": script(clusterMon),
   "ocf:pacemaker:Dummy": script(dummy),

@@ -18,11 +18,14 @@ interface Example {
   samples?: Record<string, string>;
   /** Further keys, which have no default. */
   choices?: (keyof typeof CHOICES)[];
+  /** Fits the filled file to the cluster. */
+  adapt?: (text: string, nodes: string[], values: Map<string, string>) => string;
 }
 
 const CHOICES = {
   check: "[check=http://localhost/]  a health check; see 'muster help health-checks'",
   failover: "[failover=fast]  do not wait for fencing; see 'muster help haproxy'",
+  version: "[version=17]  if several are installed",
 };
 
 const WITHOUT_CHECK =
@@ -62,7 +65,15 @@ const EXAMPLES = new Map<string, Example>([
       },
     },
   ],
-  ["postgresql", { text: postgresql, about: "a replicated database", samples: { version: "17" } }],
+  [
+    "postgresql",
+    {
+      text: postgresql,
+      about: "a replicated database",
+      choices: ["version"],
+      adapt: adaptDatabase,
+    },
+  ],
   ["openstack", { text: openstack, about: "a control plane, with up to two addresses" }],
 ]);
 
@@ -126,7 +137,7 @@ export async function main(argv: string[]): Promise<number> {
   );
   const filled = fillExample(text, { nodes, addresses, replacements, prefix, check, isFast });
   if (!filled.ok) throw new UsageError(filled.error);
-  out(filled.value);
+  out(example.adapt?.(filled.value, nodes, values) ?? filled.value);
   if (check === undefined && choices.includes("check")) complain(WITHOUT_CHECK);
   if (isFast) complain(FAST);
   const taken = exampleIds(filled.value).filter((id) => configuration?.byId(id));
@@ -144,6 +155,15 @@ export async function main(argv: string[]): Promise<number> {
       `Warning: The file has sample values. Edit it, or give ${missing.map((key) => `${key}=...`).join(" ")}`,
     );
   return 0;
+}
+
+function adaptDatabase(text: string, nodes: string[], values: Map<string, string>): string {
+  const version = values.get("version");
+  if (version !== undefined && !/^\d+$/.test(version))
+    throw new UsageError(`the version is a major version such as 17, not '${version}'`);
+  return text
+    .replace("version: 17", version === undefined ? "# $&" : `version: ${version}`)
+    .replace("synchronous: true", `synchronous: ${nodes.length !== 2}`);
 }
 
 function readValues(words: string[], keys: string[]): Map<string, string> {

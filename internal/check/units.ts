@@ -21,6 +21,7 @@ const UNITS_OF_AGENT: Readonly<Record<string, string>> = {
   nginx: "nginx",
   pgsql: "postgresql",
   pgsqlms: "postgresql",
+  postgresql: "postgresql",
   postfix: "postfix",
   "rabbitmq-cluster": "rabbitmq-server",
   redis: "redis redis-server",

@@ -27,6 +27,7 @@ const WRITERS: Readonly<Record<string, Names>> = {
   "muster rolling": { property: new RegExp(`^${ROLLING_SET}-`) },
   // PAF (pgsqlms) is the common agent whose promotion scores are permanent.
   "the resource's agent": { attribute: /^master-/ },
+  "the agent postgresql": { property: /-last-promotion$/ },
   "the agent pgsql": { attribute: /-(data-status|master-baseline)$/ },
   "the agent galera": { attribute: /-(last-committed|safe-to-bootstrap|no-grastate)$/ },
   "the agent mysql, mariadb, redis or ovndb-servers": { property: /_REPL_INFO$/ },

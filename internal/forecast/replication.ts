@@ -13,15 +13,19 @@ import {
   type WorkingSet,
 } from "../scheduler/mod.ts";
 import { liveNodes, serviceName } from "./placement.ts";
+import { type Hindrance, measuredStandby } from "./postgresql.ts";
 import type { ForecastStep } from "./types.ts";
 import { type ForecastWarning, warning } from "./warnings.ts";
 
 /** A running instance of a promotable resource that is not promoted. */
 export interface Replica {
   node: string;
-  state: "in-sync" | "behind" | "unknown";
+  /** `connected`: it receives changes, but its agent does not measure how far behind it is. */
+  state: "in-sync" | "connected" | "behind" | "unknown";
   /** What shows the state, such as `master-data=1000`; empty if nothing does. */
   evidence: string;
+  lagBytes?: number;
+  hindrance?: Hindrance;
 }
 
 /** What an agent has published about one replica. */
@@ -45,6 +49,8 @@ interface Replication {
   needsAllPeers?: true;
   /** A former primary needs a new copy of the data, even after a planned switchover. */
   locksPrimaryOut?: true;
+  /** Its signs also say why nothing is promoted. */
+  readsWithoutPrimary?: true;
 }
 
 /** By the agent's type. */
@@ -52,7 +58,11 @@ const AGENTS = new Map<string, Replication>([
   ["drbd", { read: drbd, needsAllPeers: true }],
   ["pgsql", { read: pgsql, locksPrimaryOut: true }],
   // PAF gives a negative score to a standby that is disconnected, starting up or beyond `maxlag`.
-  ["pgsqlms", { read: (signs) => byScore(signs, 1) }],
+  ["pgsqlms", { read: (signs) => unmeasured(byScore(signs, 1)) }],
+  [
+    "postgresql",
+    { read: ({ id, attribute }) => measuredStandby(id, attribute), readsWithoutPrimary: true },
+  ],
   // An instance joins the Galera cluster when it is promoted, and gets a score once it may.
   ["galera", { read: behindWithoutScore }],
   // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
@@ -66,8 +76,12 @@ export function replicationOf(agent: string): Replication | undefined {
   return AGENTS.get(agent.split(":").at(-1)!);
 }
 
+function unmeasured(reading: Reading): Reading {
+  return reading.state === "in-sync" ? { ...reading, state: "connected" } : reading;
+}
+
 function pgsql({ id, attribute }: Signs): Reading {
-  return byValue(`${id}-data-status`, attribute, /^(STREAMING\||LATEST)/);
+  return unmeasured(byValue(`${id}-data-status`, attribute, /^(STREAMING\||LATEST)/));
 }
 
 function byValue(name: string, read: Signs["attribute"], inSync: RegExp): Reading {
@@ -122,7 +136,10 @@ export function replicasOf(working: WorkingSet, instances: readonly Resource[]):
     const host = (node.isBundle && node.connection?.launcher?.activeOn[0]) || node;
     const guard = guardAgainst(working, instance, host);
     if (guard !== undefined) return { node: host.name, state: "behind", evidence: guard };
-    const read = hasPrimary ? AGENTS.get(instance.type)?.read : undefined;
+    // The type "postgresql" is common, and other providers' agents publish none of our attributes.
+    const isForeign = instance.type === "postgresql" && instance.provider !== "muster";
+    const agent = isForeign ? undefined : AGENTS.get(instance.type);
+    const read = hasPrimary || agent?.readsWithoutPrimary ? agent?.read : undefined;
     const properties = working.cib.first("configuration")?.first("crm_config");
     const reading = read?.({
       id: serviceName(instance),

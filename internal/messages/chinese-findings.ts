@@ -284,7 +284,7 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "orphaned.next": "在它停止之前，请勿改动其数据。",
   "orphaned.text": "{subject} 不在配置中，但仍在运行",
   "paf-at-boot.effect": "代理无法停止已崩溃的主库，因此该节点每次启动后都会再次被隔离。",
-  "paf-at-boot.next": "崩溃后请按 'muster help database' 手动启动集群。",
+  "paf-at-boot.next": "请改用 'muster help database' 中的代理，或手动启动集群。",
   "paf-at-boot.text": "集群在 {nodes} 上开机启动，并通过 PAF 运行 PostgreSQL",
   "pair-without-delay.effect": "如果 {first} 挂起，{second} 会等待 {fencing} 才进行隔离并接管。",
   "pair-without-delay.next":

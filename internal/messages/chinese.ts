@@ -3,6 +3,7 @@ import { CHINESE_EXPLANATIONS } from "./chinese-explanations.ts";
 import { CHINESE_FINDINGS } from "./chinese-findings.ts";
 import { CHINESE_FORECASTS } from "./chinese-forecasts.ts";
 import { CHINESE_HEALTH } from "./chinese-health.ts";
+import { CHINESE_REPLICATION } from "./chinese-replication.ts";
 import { CHINESE_WORK } from "./chinese-work.ts";
 import type { ENGLISH } from "./english.ts";
 
@@ -11,6 +12,7 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_FINDINGS,
   ...CHINESE_EDITS,
   ...CHINESE_HEALTH,
+  ...CHINESE_REPLICATION,
   ...CHINESE_FORECASTS,
   ...CHINESE_WORK,
   ...CHINESE_EXPLANATIONS,

@@ -351,7 +351,8 @@ export const ENGLISH_FINDINGS = {
   "orphaned.text": "{subject} is not in the configuration, but still active",
   "paf-at-boot.effect":
     "The agent cannot stop a crashed primary, so that node is fenced again after each boot.",
-  "paf-at-boot.next": "Start the cluster by hand after a crash, as 'muster help database' shows.",
+  "paf-at-boot.next":
+    "Change over to the agent of 'muster help database', or start the cluster by hand.",
   "paf-at-boot.text": "The cluster starts at boot on {nodes}, and runs PostgreSQL with PAF",
   "pair-without-delay.effect":
     "If {first} hangs, {second} waits {fencing} before it fences and takes over.",

@@ -3,6 +3,7 @@ import { ENGLISH_EXPLANATIONS } from "./english-explanations.ts";
 import { ENGLISH_FINDINGS } from "./english-findings.ts";
 import { ENGLISH_FORECASTS } from "./english-forecasts.ts";
 import { ENGLISH_HEALTH } from "./english-health.ts";
+import { ENGLISH_REPLICATION } from "./english-replication.ts";
 import { ENGLISH_WORK } from "./english-work.ts";
 
 /** The English of each message, by its code. `{name}` stands for a value. Codes are part of the API, and never change. */
@@ -10,6 +11,7 @@ export const ENGLISH = {
   ...ENGLISH_FINDINGS,
   ...ENGLISH_EDITS,
   ...ENGLISH_HEALTH,
+  ...ENGLISH_REPLICATION,
   ...ENGLISH_FORECASTS,
   ...ENGLISH_WORK,
   ...ENGLISH_EXPLANATIONS,

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { MISSES } from "../events/mod.ts";
+import { HINDRANCES } from "../forecast/mod.ts";
 import { STATES } from "../health/mod.ts";
 import type { Message } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
@@ -110,8 +111,22 @@ export const ResourceState = z
       .array(
         z.object({
           node: z.string(),
-          state: z.enum(["in-sync", "behind", "unknown"]),
+          state: z
+            .enum(["in-sync", "connected", "behind", "unknown"])
+            .describe("`connected`: the agent does not measure the lag"),
           evidence: z.string(),
+          lagBytes: z.number().optional().describe("Rounded down to mebibytes"),
+          hindrance: z
+            .object({
+              step: z.enum(HINDRANCES),
+              percent: z.number().optional(),
+              error: z.string().optional(),
+              timeline: z.string().optional(),
+              commits: z.number().optional(),
+              needed: z.array(z.string()).optional(),
+            })
+            .optional()
+            .describe("Why it does not replicate, if its agent says so"),
         }),
       )
       .optional()

@@ -1,13 +1,96 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
-import { finding } from "./finding.ts";
-import type { Facts, Finding } from "./model.ts";
+import { asMessage, joined, type Message, say } from "../messages/mod.ts";
+import { finding, sentencesOf } from "./finding.ts";
+import type { Facts, Finding, ResourceState } from "./model.ts";
+
+type Replica = NonNullable<ResourceState["replicas"]>[number];
+
+const MEBIBYTE = 2 ** 20;
 
 /** One finding for each resource with a replica that is behind, whether or not it is acknowledged. */
 export function replicasBehind({ resources }: Facts): Finding[] {
-  return resources.flatMap(({ id, replicas = [] }) => {
-    const behind = replicas.filter(({ state }) => state === "behind");
+  return resources.flatMap(({ id, serving, replicas = [] }) => {
+    // Without a primary, a standby that merely waits for one is no problem of its own.
+    const behind = replicas.filter(
+      ({ state, hindrance }) =>
+        state === "behind" && (serving || hindrance === undefined || hindrance.step === "failing"),
+    );
     if (behind.length === 0) return [];
-    const detail = behind.map(({ node, evidence }) => `${node}: ${evidence}`).join(", ");
+    const isMeasured = behind.some((each) => each.hindrance ?? each.lagBytes !== undefined);
+    const reasons = behind.map((each) => say("replica.on", { node: each.node, what: why(each) }));
+    const detail = isMeasured
+      ? joined("comma", reasons)!
+      : behind.map(({ node, evidence }) => `${node}: ${evidence}`).join(", ");
     return { ...finding("replica-behind", id, [], detail), nodes: behind.map(({ node }) => node) };
   });
+}
+
+function why({ hindrance, lagBytes, evidence }: Replica): Message {
+  switch (hindrance?.step) {
+    case undefined:
+      if (lagBytes === undefined) return say("verbatim", { text: evidence });
+      return lagBytes === 0
+        ? say("replica.late")
+        : say("replica.lag", { mebibytes: lagBytes / MEBIBYTE });
+    case "starting":
+    case "connecting":
+    case "disconnected":
+    case "rewinding":
+      return say(`replica.${hindrance.step}`);
+    case "copying":
+      return say("replica.copying", { percent: hindrance.percent ?? 0 });
+    case "failing":
+      return say("replica.failing", { error: hindrance.error ?? "" });
+    case "diverged":
+    case "foreign":
+      return say("replica.waits");
+    default:
+      return say("replica.no-primary");
+  }
+}
+
+/** Where an agent waits, because going on could lose commits. */
+export function decisionsNeeded({ resources }: Facts): Finding[] {
+  return resources.flatMap(({ id, serving, replicas = [] }) => {
+    const found = replicas.flatMap((each) => (serving ? toRejoin : toPromote)(id, each));
+    // Findings of one kind and resource share their id, so the next shows when this one is settled.
+    return found.slice(0, 1);
+  });
+}
+
+function toRejoin(subject: string, { node, hindrance }: Replica): Finding[] {
+  if (hindrance?.step !== "diverged" && hindrance?.step !== "foreign") return [];
+  const { step, commits, timeline } = hindrance;
+  const code = step === "diverged" && commits === undefined ? "uncounted" : step;
+  const text = say(`replica-waits.${code}`, { node, subject, commits: commits ?? 0 });
+  const command = ["node", "attribute", node, `${subject}-rejoin=${timeline}`];
+  const found = finding("replica-waits", subject, command);
+  return [{ ...found, ...worded(text, say("replica-waits.next")), nodes: [node] }];
+}
+
+/** The order to promote can lose commits, so it is only named, and is not the finding's command. */
+function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
+  if (hindrance?.step !== "waiting" && hindrance?.step !== "several") return [];
+  const { step, timeline, needed = [] } = hindrance;
+  const order = `${subject}-promote=${timeline}`;
+  const found = { ...finding("promotion-waits", subject), nodes: needed };
+  if (step === "several") {
+    const text = say("promotion-waits.several", { subject });
+    return [{ ...found, ...worded(text, say("promotion-waits.choose", { order })) }];
+  }
+  const text =
+    needed.length === 0
+      ? say("promotion-waits.text", { subject })
+      : say("promotion-waits.needed", { subject, needed: anyOf(needed) });
+  return [{ ...found, ...worded(text, say("promotion-waits.force", { node, order })) }];
+}
+
+function anyOf([first = "", ...rest]: string[]): Message {
+  return rest.length === 0
+    ? say("verbatim", { text: first })
+    : say("promotion-waits.either", { first, second: anyOf(rest) });
+}
+
+function worded(text: Message, next: Message): ReturnType<typeof sentencesOf> {
+  return sentencesOf({ text, effect: asMessage(""), next }, "");
 }

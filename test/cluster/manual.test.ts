@@ -1,6 +1,6 @@
 /** The guides' commands work and print what the guides show. test/lab/manual.ts runs those that need machines. */
 import { afterAll, expect, setDefaultTimeout, test } from "bun:test";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { Cluster, type Outcome } from "../harness/cluster.ts";
@@ -200,26 +200,6 @@ function promote(place: Place, resource: string, scores: number[]): void {
     must(place, `crm_attribute -N node${at + 1} -n master-${resource} -v ${score}`);
   place.settle();
 }
-
-test("the database guide, simulated", async () => {
-  const place = simulation("database");
-  mkdirSync(join(scratch, "secrets"));
-  writeFileSync(join(scratch, "secrets/pdu-community"), "secret\n");
-  const faults = await follow("pgsql", place, {
-    sections: /^[2-4]\.|^If no instance/,
-    rules: {
-      "muster apply": { add: "--yes --force" },
-      "pcs status": { before: () => promote(place, "postgres", [1000, 100, -1]) },
-      "pcs resource explain": {
-        before() {
-          for (const n of [1, 2, 3]) must(place, `crm_attribute -N node${n} -n master-postgres -D`);
-          place.settle();
-        },
-      },
-    },
-  });
-  expect(faults.join("\n\n")).toBe("");
-});
 
 test("the OpenStack guide, simulated", async () => {
   const place = simulation("openstack");

@@ -78,7 +78,7 @@ async function guides({ nodes }: Cluster): Promise<void> {
   await haproxyGuide();
   noFindings("haproxy.md");
   await databaseGuide(nodes);
-  noFindings("pgsql.md");
+  noFindings("database.yaml");
 }
 
 /** Each has a parameter of its own, so that each is validated. */

@@ -1,97 +1,118 @@
 /**
- * database.md on machines, and then Debian's Patroni on three others, each while a client writes numbered rows:
- * five planned switches and a crash. The guide's crashed node also returns. See checks.ts for its use.
+ * database.md on machines, and then Debian's Patroni on three others, each while a client writes numbered rows: five
+ * planned switches, and crashes of the primary, which then boots again. See checks.ts for its use.
  */
-import { appendFileSync } from "node:fs";
+import { loadavg } from "node:os";
 import { ensure, runChecks } from "./checks.ts";
-import { CLIENT, type Database } from "./database/client.ts";
-import { BY_THE_GUIDE, follow } from "./database/guide.ts";
-import { PATRONI } from "./database/patroni.ts";
-import { lab, must, on, until } from "./machines.ts";
-import { withPackages } from "./more-packages.ts";
+import { Client, type Database, primaryOf, streams } from "./database/client.ts";
+import { crashAhead } from "./database/faults.ts";
+import {
+  BY_THE_GUIDE,
+  createDatabase,
+  databaseRoot,
+  NODES,
+  setUpByGuide,
+} from "./database/guide.ts";
+import { PATRONI, setUpPatroni } from "./database/patroni.ts";
+import { lab, must, until } from "./machines.ts";
+import { addHardware } from "./sbd/hardware.ts";
+import { initProven } from "./sbd/proven.ts";
 
-interface Outages {
-  /** The median. */
-  switchS: number;
-  crashS: number;
+/** Seconds, by the database's name and what was measured. */
+const figures = new Map<string, number>();
+
+function note({ name }: Database, what: string, seconds: number, more = ""): void {
+  figures.set(`${name} ${what}`, seconds);
+  console.log(`${name}, ${what}: ${seconds.toFixed(1)} s${more}; load ${loadavg()[0]!.toFixed(1)}`);
 }
 
-const outages = new Map<Database, Outages>();
+const whole = (database: Database): Promise<number> =>
+  until(`${database.name} is whole`, database.isWhole, 180, 1000);
 
-const recovered = (database: Database, standbys: number): Promise<number> =>
-  until(`${standbys} standbys replicate`, () => database.replicates(standbys), 180, 2000);
-
-/** Returns the outage. Patroni's defaults promise nothing about a crash, so its lost writes are only told. */
-async function measure(
-  database: Database,
-  name: string,
-  standbys: number,
-  event: () => unknown,
-): Promise<number> {
-  const { outageS, lost, acknowledged } = await database.client.measure(() => {
-    event();
-    return recovered(database, standbys);
-  });
-  console.log(
-    `${database.name}, ${name}: no write for ${outageS.toFixed(1)} s; ${lost} of ${acknowledged} writes lost`,
-  );
-  ensure(lost === 0 || database === PATRONI, "acknowledged writes are lost");
-  return outageS;
+async function connect(database: Database): Promise<Client> {
+  await whole(database);
+  return Client.start(primaryOf(database.nodes)!, database.addresses);
 }
 
-async function switchAndCrash(database: Database): Promise<void> {
-  const { name, nodes, client } = database;
-  await database.setUp();
-  await recovered(database, 2);
-  const modes = client.query("select string_agg(sync_state, ', ') from pg_stat_replication");
-  console.log(`${name}: the standbys' sync_state is ${modes}`);
-  await client.start();
-  const switches: number[] = [];
-  for (const node of [1, 2, 0, 2, 1].map((at) => nodes[at]!)) {
-    switches.push(await measure(database, `switch to ${node}`, 2, () => database.switchTo(node)));
-    const role = must(node, "runuser -u postgres -- psql -Atc 'select pg_is_in_recovery()'");
-    ensure(role === "f\n", `${node} is not the primary`);
+function ensureNoLoss({ nodes }: Database, client: Client): void {
+  const writes = client.acknowledged();
+  ensure(client.lacking(primaryOf(nodes)!, writes) === 0, "acknowledged writes are lost");
+}
+
+async function switches(database: Database, client: Client): Promise<void> {
+  const outages: number[] = [];
+  while (outages.length < 5) {
+    const [before, fromS] = [primaryOf(database.nodes), Date.now() / 1000];
+    database.switchOver();
+    await client.writes(60);
+    await whole(database);
+    ensure(primaryOf(database.nodes) !== before, `${before} is still the primary`);
+    outages.push(client.outageS(fromS));
   }
-  if (database === BY_THE_GUIDE) must("node2", "! crm_mon -1 | grep Failed");
-  const victim = nodes[1]!;
-  const crashS = await measure(database, `crash of ${victim}`, 1, () => lab("kill", victim));
-  outages.set(database, { switchS: switches.sort((a, b) => a - b)[2]!, crashS });
+  const sorted = outages.toSorted((a, b) => a - b);
+  note(database, "switch", sorted[2]!, ` (${sorted.map((each) => each.toFixed(1)).join(", ")})`);
+  ensureNoLoss(database, client);
+}
+
+/** The primary has changes that no standby has, so it needs a rewind. Its return counts from the power-on. */
+async function crash(database: Database, client: Client, what: string): Promise<void> {
+  const primary = primaryOf(database.nodes)!;
+  await crashAhead({ primary, standbys: database.nodes.filter((node) => node !== primary) });
+  const fromS = Date.now() / 1000;
+  await client.writes(120);
+  note(database, what, client.outageS(fromS));
+  const bootS = Date.now() / 1000;
+  lab("boot", primary);
+  await until("all replicate", () => streams(database.nodes, 2), 180, 500);
+  note(database, `return after the ${what}`, Date.now() / 1000 - bootS);
+  await whole(database);
+  ensureNoLoss(database, client);
 }
 
 async function guide(): Promise<void> {
-  await switchAndCrash(BY_THE_GUIDE);
-  lab("boot", "node2");
-  await until("node2 has booted", () => on("node2", "systemctl is-active pcsd").ok, 60, 1000);
-  await measure(BY_THE_GUIDE, "return of node2", 2, () =>
-    follow(/crashed primary/, () => ["node2"]),
-  );
-  BY_THE_GUIDE.client.stop();
+  for (const node of PATRONI.nodes) lab("stop", node);
+  await addHardware(NODES);
+  await initProven(NODES.join(" "));
+  must("node1", "pcs property set load-threshold=0%");
+  for (const node of NODES) createDatabase(node);
+  setUpByGuide(NODES);
+  const client = await connect(BY_THE_GUIDE);
+  await switches(BY_THE_GUIDE, client);
+  must("node2", "! crm_mon -1 | grep Failed");
+  await crash(BY_THE_GUIDE, client, "crash");
+  must("node1", `pcs stonith create fence fence_lab pcmk_host_list=${NODES} --wait`);
+  await crash(BY_THE_GUIDE, client, "crash with a fence device");
+  client.stop();
 }
 
 async function patroni(): Promise<void> {
-  for (const node of BY_THE_GUIDE.nodes) lab("kill", node);
-  await switchAndCrash(PATRONI);
+  for (const node of NODES) lab("kill", node);
+  for (const node of PATRONI.nodes) {
+    lab("boot", node);
+    must(node, "systemctl disable --now pcsd");
+  }
+  await setUpPatroni();
+  const client = await connect(PATRONI);
+  await switches(PATRONI, client);
+  await crash(PATRONI, client, "crash");
+  client.stop();
 }
 
-function prepare(): void {
-  lab("reboots", "off");
-  for (const node of [...PATRONI.nodes, CLIENT]) must(node, "systemctl stop pcsd postgresql");
-}
-
-withPackages("postgresql", "resource-agents-paf", "patroni", "python3-etcd", "etcd-server");
-// Otherwise each machine would boot with an etcd cluster of its own.
-appendFileSync(process.env["LAB_SETUP"] ?? "/dev/null", "systemctl -q disable etcd patroni\n");
-await runChecks({ nodes: 7, bare: true, prepare }, [
+const prepare = (): unknown => lab("reboots", "off");
+await runChecks({ nodes: 6, bare: true, root: databaseRoot, prepare }, [
   { name: "database", run: guide },
   { name: "patroni", run: patroni },
 ]);
 
-const [ours, theirs] = [outages.get(BY_THE_GUIDE), outages.get(PATRONI)];
-if (ours && theirs)
-  for (const [key, what] of [
-    ["switchS", "median switch"],
-    ["crashS", "crash"],
-  ] as const)
+for (const [what, beside = what] of [
+  ["switch"],
+  ["crash"],
+  ["crash with a fence device", "crash"],
+  ["return after the crash"],
+]) {
+  const [ours, theirs] = [figures.get(`muster ${what}`), figures.get(`Patroni ${beside}`)];
+  if (ours && theirs)
     console.log(
-      `${what}: ${ours[key].toFixed(1)} s, and ${theirs[key].toFixed(1)} s with Patroni; ratio ${(ours[key] / theirs[key]).toFixed(2)}`,
+      `${what}: ${ours.toFixed(1)} s, and ${theirs.toFixed(1)} s with Patroni; ratio ${(ours / theirs).toFixed(2)}`,
     );
+}

@@ -39,9 +39,9 @@ test.each([
   ["drbd", "master-data=", "behind", "", ""],
   ["drbd", "master-data=1000", "in-sync", "adjust_master_score=0,5,100,1000", ""],
   ["drbd", "master-data=", "unknown", "adjust_master_score=0,0,0,0", ""],
-  ["pgsql", "data-data-status=STREAMING|ASYNC", "in-sync", "", ""],
+  ["pgsql", "data-data-status=STREAMING|ASYNC", "connected", "", ""],
   ["pgsql", "data-data-status=DISCONNECT", "behind", "", ""],
-  ["pgsqlms", "master-data=990", "in-sync", "", ""],
+  ["pgsqlms", "master-data=990", "connected", "", ""],
   ["pgsqlms", "master-data=-1000", "behind", "", ""],
   ["galera", "master-data=", "behind", "", ""],
   ["redis", "master-data=1", "unknown", "", ""],
@@ -137,3 +137,55 @@ test.each([
     ).toEqual([move, fencing]);
   },
 );
+
+/** ocf:muster:postgresql. node3 is in sync, and node2 has these attributes. */
+function database(attributes: Record<string, string>, hasPrimary = true): Facts {
+  const cib = replicated(
+    {
+      event(copy) {
+        copy.setAttribute("node3", "data-lag", "in-sync 0");
+        for (const [name, value] of Object.entries(attributes))
+          copy.setAttribute("node2", name, value);
+        for (const node of hasPrimary ? [] : ["node1", "node2", "node3"])
+          copy.setAttribute(node, "master-data", "-INFINITY");
+      },
+    },
+    "postgresql",
+  );
+  for (const name of ["primitive", "lrm_resource"])
+    for (const each of cib.descendants(name))
+      if (each.get("type") === "postgresql") each.set("provider", "muster");
+  return facts(cib);
+}
+
+test("a measured standby that keeps up is in sync, whatever its lag in bytes", () => {
+  const now = database({ "data-lag": "in-sync 3145728" });
+  expect(now.resources[0]!.replicas).toContainEqual(
+    expect.objectContaining({ node: "node2", state: "in-sync", lagBytes: 3 * 2 ** 20 }),
+  );
+  expect(obstacleIn(now)).toBeNull();
+});
+
+test.each([
+  [{ "data-lag": "behind 310378496" }, "node2: 296 MiB behind"],
+  [{}, "node2: it is not connected to the primary"],
+  [{ "data-lag": "in-sync 0", "data-state": "copying 43" }, "43% done"],
+  [{ "data-state": "failing copy 9 MiB are free" }, "copy: 9 MiB are free"],
+])("a measured standby with %j holds planned work back", (attributes, told) => {
+  expect(obstacleIn(database(attributes))).toContain(told);
+});
+
+test("a standby with commits of its own says how many, and how to let it rejoin", () => {
+  expect(judge(database({ "data-state": "diverged 5 12" })).findings[0]).toMatchObject({
+    text: "node2 has 12 commits of data that the primary lacks",
+    fix: "pcs node attribute node2 data-rejoin=5",
+  });
+});
+
+test("a database that waits names the nodes, and offers no command that loses commits", () => {
+  const { findings } = judge(database({ "data-state": "waiting 5 node1,node3" }, false));
+  expect(findings[0]).toMatchObject({ kind: "promotion-waits", command: [] });
+  expect(findings[0]!.text).toContain("waits for node1 or node3");
+  expect(findings[0]!.next).toContain("pcs node attribute node2 data-promote=5");
+  expect(findings.map(({ kind }) => kind)).not.toContain("replica-behind");
+});

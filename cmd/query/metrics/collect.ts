@@ -12,6 +12,7 @@ import { absent, metric, type Sample } from "../../../internal/status/mod.ts";
 import { engineMetrics } from "./engine.ts";
 import { healthMetrics } from "./health.ts";
 import { pacemakerMetrics } from "./pacemaker.ts";
+import { replicationMetrics } from "./replication.ts";
 import { ringMetrics } from "./ring.ts";
 import { drbdMetrics, sbdMetrics, splitBrainMetrics } from "./storage.ts";
 
@@ -36,7 +37,7 @@ export async function collectMetrics(): Promise<string> {
   const health = readOverview().then(
     (overview) => {
       keepChecked(overview);
-      return healthMetrics(overview);
+      return healthMetrics(overview) + replicationMetrics(overview);
     },
     () => "",
   );

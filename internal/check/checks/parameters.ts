@@ -16,6 +16,7 @@ const NEEDS_NOTIFY = [
   "drbd",
   "pgsql",
   "pgsqlms",
+  "postgresql",
   "mysql",
   "mariadb",
   "redis",

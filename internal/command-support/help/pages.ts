@@ -36,7 +36,6 @@ import operationsAndFencing from "../../../packaging/docs/operations-and-fencing
   type: "text",
 };
 import packages from "../../../packaging/docs/packages.md" with { type: "text" };
-import pgsql from "../../../packaging/docs/pgsql.md" with { type: "text" };
 import platforms from "../../../packaging/docs/platforms.md" with { type: "text" };
 import quorumDevice from "../../../packaging/docs/quorum-device.md" with { type: "text" };
 import remoteNodes from "../../../packaging/docs/remote-nodes.md" with { type: "text" };
@@ -66,7 +65,6 @@ export const GUIDES: Record<string, string> = {
   "health-checks": healthChecks,
   "file-server": fileServer,
   database,
-  pgsql,
   openstack,
   "remote-nodes": remoteNodes,
   "shared-file-systems": sharedFileSystems,
@@ -127,6 +125,7 @@ export const ALIASES: Record<string, string> = {
   mistakes: "commands",
   nodes: "remote-nodes",
   overview: "commands",
+  pgsql: "database",
   remote: "remote-nodes",
   watchdog: "sbd",
 };

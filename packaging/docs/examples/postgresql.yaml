@@ -1,25 +1,26 @@
-# PostgreSQL with streaming replication, managed by PAF's agent. The address is where the primary is.
-# Prepare the replication first: 'muster help database'. The paths are Debian's.
-# A crashed primary needs a repair before it rejoins, so also run 'pcs cluster disable --all'.
+# PostgreSQL with streaming replication. The address is where the primary is. See 'muster help database'.
 
 resources:
   postgres-clone:
     meta: {promotable: true, promoted-max: 1, notify: true}
     clone:
       postgres:
-        agent: ocf:heartbeat:pgsqlms
+        agent: ocf:muster:postgresql
         parameters:
-          bindir: /usr/lib/postgresql/17/bin
-          pgdata: /etc/postgresql/17/main
-          datadir: /var/lib/postgresql/17/main
-          pghost: /var/run/postgresql
+          # Each commit waits for one standby. In a pair, writes would then stop with either node.
+          synchronous: true
+          # Needed only if several versions are installed.
+          version: 17
+        # The nodes repair themselves, so a failure needs no cleanup.
+        meta: {failure-timeout: 10min}
         operations:
           # Each role needs its own monitor, with its own interval.
           - {name: monitor, interval: 5s, timeout: 30s, role: Promoted}
-          - {name: monitor, interval: 15s, timeout: 30s, role: Unpromoted}
-          - {name: start, timeout: 120s}
+          - {name: monitor, interval: 6s, timeout: 30s, role: Unpromoted}
+          - {name: start, timeout: 60s}
           - {name: stop, timeout: 120s}
-          - {name: promote, timeout: 120s}
+          # A standby first replays all that it has received.
+          - {name: promote, timeout: 600s}
           - {name: demote, timeout: 120s}
           - {name: notify, timeout: 60s}
 
@@ -32,5 +33,5 @@ constraints:
     - {resource: primary-address, with: postgres-clone, with-role: Promoted}
   order:
     - {first: postgres-clone, first-action: promote, then: primary-address, then-action: start, symmetrical: false}
-    # The standbys get the last changes through the address, so it stays until the primary has stopped.
+    # The address stays until the primary has stopped, so that clients see their connections end.
     - {first: postgres-clone, first-action: demote, then: primary-address, then-action: stop, symmetrical: false}

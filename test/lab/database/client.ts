@@ -1,90 +1,115 @@
 /** A client that writes numbered rows, and what it sees of a database's switches and crashes. */
-import { install, must, on, until } from "../machines.ts";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { LAB, LAB_DIR, must, on, type Ran, until } from "../machines.ts";
 
-export const CLIENT = "node7";
+export const LAB_STATE = join(LAB_DIR, "run", process.env["LAB_ID"]!);
+const NOTES = join(LAB_STATE, "written");
 
-const psqlTo = (hosts: string): string =>
-  `/usr/lib/postgresql/17/bin/psql -qAt "host=${hosts} user=replicator password=SECRET dbname=postgres ` +
-  'connect_timeout=2 target_session_attrs=read-write" -c';
+export const addressOf = (node: string): string => `10.77.0.1${node.slice(4)}`;
 
-/** Each write has its own connection, so that one that hangs does not hold up the next. */
-const writerTo = (addresses: string[]): string => `#!/bin/bash
-while sleep 0.2; do
-  for address in ${addresses.join(" ")}; do
-    ((++n))
-    timeout 3 ${psqlTo("$address")} "insert into t values ($n)" 2>/dev/null && echo $n $EPOCHREALTIME >>/tmp/written &
-  done
-done`;
+const psql = (statement: string): string =>
+  `cd /; timeout 60 setpriv --reuid postgres /usr/lib/postgresql/17/bin/psql -XqAtc "${statement}"`;
 
-export interface Outcome {
-  /** The longest time between two acknowledged writes. */
-  outageS: number;
-  /** Of all writes so far. */
-  lost: number;
-  acknowledged: number;
+export function sql(node: string, statement: string): Ran {
+  return on(node, psql(statement));
+}
+
+export function primaryOf(nodes: readonly string[]): string | undefined {
+  return nodes.find((node) => sql(node, "select pg_is_in_recovery()").out === "f\n");
+}
+
+/** So many standbys stream from the primary. */
+export function streams(nodes: readonly string[], standbys: number): boolean {
+  const count =
+    "select count(*) from pg_stat_replication where state = 'streaming' and application_name like 'node%'";
+  return nodes.some((node) => sql(node, count).out === `${standbys}\n`);
+}
+
+interface Write {
+  number: string;
+  sentS: number;
+  atS: number;
+  timeline: number;
 }
 
 export class Client {
-  readonly #addresses: string[];
+  readonly #writer: Bun.Subprocess<"pipe">;
 
-  /** It tries each write at all addresses at once, and only a primary takes it. */
-  constructor(addresses: string[]) {
-    this.#addresses = addresses;
-  }
-
-  /** The primary's answer, or an error. */
-  query(sql: string): string {
-    return on(CLIENT, `${psqlTo(this.#addresses.join())} "${sql}"`).out.trim();
-  }
-
-  streams(standbys: number): boolean {
-    return (
-      this.query("select count(*) from pg_stat_replication where state = 'streaming'") ===
-      `${standbys}`
+  /** It writes at all addresses at once. The nodes have to let the user `app` in. */
+  static async start(primary: string, addresses: string[]): Promise<Client> {
+    must(
+      primary,
+      psql("create user app; create table written (n int); grant all on written to app"),
     );
+    const client = new Client(addresses);
+    await client.writes(60);
+    return client;
   }
 
-  async start(): Promise<void> {
-    install([CLIENT], "/usr/local/bin/writer", writerTo(this.#addresses));
-    this.query("create table t (n int)");
-    must(CLIENT, ": >/tmp/written; systemd-run --collect --unit writer writer");
-    await this.#writes();
+  private constructor(addresses: string[]) {
+    writeFileSync(NOTES, "");
+    const program = join(import.meta.dir, "writer.py");
+    this.#writer = Bun.spawn([LAB, "net", "python3", program, NOTES, ...addresses], {
+      env: process.env,
+      stdio: ["pipe", "inherit", "inherit"],
+    });
+    this.#writer.unref();
   }
 
   stop(): void {
-    must(CLIENT, "systemctl stop writer");
+    void this.#writer.stdin.end();
   }
 
-  /** `event` resolves when the database has recovered. */
-  async measure(event: () => Promise<unknown>): Promise<Outcome> {
-    const from = this.#written().length - 1;
-    await event();
-    await this.#writes();
-    const rows = this.#written();
-    const gaps = rows.slice(from + 1).map(({ atS }, at) => atS - rows[from + at]!.atS);
-    const stored = new Set(this.query("select * from t").split("\n"));
-    const lost = rows.filter(({ number }) => !stored.has(number)).length;
-    return { outageS: Math.max(...gaps), lost, acknowledged: rows.length };
+  acknowledged(): Write[] {
+    const lines = readFileSync(NOTES, "utf8").matchAll(/^(\d+) (\S+) (\S+) (\d+)\n/gm);
+    return [...lines].map(([, number, sent, at, timeline]) => ({
+      number: number!,
+      sentS: Number(sent),
+      atS: Number(at),
+      timeline: Number(timeline),
+    }));
   }
 
-  #writes(): Promise<number> {
-    const before = this.#written().length;
-    return until("the client writes", () => this.#written().length >= before + 5, 60, 1000);
+  /** Waits for a write that is sent from now on. */
+  writes(limitS: number): Promise<number> {
+    const nowS = Date.now() / 1000;
+    const isNew = (): boolean => (this.acknowledged().at(-1)?.sentS ?? 0) > nowS;
+    return until("the client writes", isNew, limitS, 300);
   }
 
-  #written(): { number: string; atS: number }[] {
-    const lines = must(CLIENT, "cat /tmp/written").matchAll(/^(\d+) (\S+)\n/gm);
-    return [...lines].map(([, number, seconds]) => ({ number: number!, atS: Number(seconds) }));
+  /** The longest time between two acknowledged writes since that moment. */
+  outageS(fromS: number): number {
+    const times = this.acknowledged().flatMap(({ atS }) => (atS > fromS ? atS : []));
+    return times.reduce((most, atS, at) => Math.max(most, atS - (times[at - 1] ?? fromS)), 0);
+  }
+
+  /** How many of the writes the node lacks. */
+  lacking(node: string, writes: readonly Write[]): number {
+    const stored = new Set(must(node, psql("select * from written")).split("\n"));
+    return writes.filter(({ number }) => !stored.has(number)).length;
+  }
+
+  /** A write that one primary took after a later one had acknowledged another. */
+  ofSecondPrimary(): Write | undefined {
+    const writes = this.acknowledged();
+    const firsts = [...Map.groupBy(writes, ({ timeline }) => timeline).values()].map(
+      ([first]) => first!,
+    );
+    return writes.find(({ timeline, sentS }) =>
+      firsts.some((first) => first.timeline > timeline && first.atS < sentS),
+    );
   }
 }
 
-/** PostgreSQL on three nodes, of which the first begins as the primary. */
+/** PostgreSQL on three nodes. */
 export interface Database {
   name: string;
   nodes: string[];
-  client: Client;
-  setUp(): Promise<void>;
-  switchTo(node: string): void;
-  /** So many standbys stream, and their manager has seen that. */
-  replicates(standbys: number): boolean;
+  /** Where its clients write. */
+  addresses: string[];
+  /** Hands the primary's role to a standby. */
+  switchOver(): void;
+  /** Both standbys stream, and their manager has seen that. */
+  isWhole(): boolean;
 }

@@ -1,0 +1,56 @@
+# ocf:muster:postgresql: PAF's agent, with nodes that set themselves up and rejoin by themselves.
+
+# parameter NAME TYPE DEFAULT SHORT LONG
+parameter() {
+    cat <<END
+<parameter name="$1">
+<longdesc lang="en">$5</longdesc>
+<shortdesc lang="en">$4</shortdesc>
+<content type="$2" default="$3" />
+</parameter>
+END
+}
+
+meta_data() {
+    cat <<END
+<?xml version="1.0"?>
+<resource-agent name="postgresql" version="1.0">
+<version>1.1</version>
+<longdesc lang="en">
+Runs PostgreSQL with streaming replication, as a promotable clone with notify=true. PAF's agent
+pgsqlms, which must be installed, monitors, demotes and promotes the servers. This agent sets up
+the replication, brings crashed and empty nodes back, measures the lag, and holds a promotion back
+while an absent node may have commits that no other has. See 'muster help database'.
+</longdesc>
+<shortdesc lang="en">Replicated PostgreSQL whose nodes rejoin by themselves</shortdesc>
+<parameters>
+$(
+        parameter synchronous boolean true "Commits wait for a standby" \
+            "Each commit waits until one standby has it. With false, a primary can go on alone, and a failover can lose the last commits."
+        parameter version integer "" "Major version" \
+            "The major version of PostgreSQL. Unless this is set, the oldest that is installed."
+        parameter bindir string "" "Folder of the programs" \
+            "The folder of pg_ctl. It is found in the layouts of Debian and Red Hat."
+        parameter pgdata string "" "Folder of postgresql.conf" \
+            "The folder of postgresql.conf. It is found in the layouts of Debian and Red Hat."
+        parameter datadir string "" "Folder of the data" \
+            "The folder of the data. Unless this is set, data_directory in postgresql.conf, or else pgdata."
+        parameter pghost string /var/run/postgresql "Folder of the socket" "The folder of the server's socket."
+        parameter pgport integer 5432 "TCP port" "The server's TCP port."
+        parameter system_user string postgres "System user" "The account that runs the server."
+    )
+</parameters>
+<actions>
+<action name="start"        timeout="60s" />
+<action name="stop"         timeout="120s" />
+<action name="monitor"      timeout="30s" interval="5s" depth="0" role="Promoted" />
+<action name="monitor"      timeout="30s" interval="6s" depth="0" role="Unpromoted" />
+<action name="promote"      timeout="600s" />
+<action name="demote"       timeout="120s" />
+<action name="notify"       timeout="60s" />
+<action name="validate-all" timeout="20s" depth="0" />
+<action name="meta-data"    timeout="5s" />
+</actions>
+</resource-agent>
+END
+}

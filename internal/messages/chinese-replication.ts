@@ -1,0 +1,29 @@
+import type { ENGLISH_REPLICATION } from "./english-replication.ts";
+
+export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, string> = {
+  "replica.on": "{node}：{what}",
+  "replica.lag": "落后 {mebibytes} MiB",
+  "replica.late": "落后数秒",
+  "replica.starting": "数据库服务正在启动",
+  "replica.connecting": "正在连接主库",
+  "replica.disconnected": "未连接到主库",
+  "replica.rewinding": "正在回退",
+  "replica.copying": "正在复制数据库，已完成 {percent}%",
+  "replica.failing": "出错后仍在重试：{error}",
+  "replica.no-primary": "正在等待主库",
+  "replica.waits": "正在等待您的决定",
+  "replica-waits.diverged": "{node} 上有 {subject} 的 {commits} 个提交是主库所没有的",
+  "replica-waits.uncounted": "{node} 上可能有 {subject} 的提交是主库所没有的",
+  "replica-waits.foreign": "{node} 上的数据库不是 {subject} 的数据库",
+  "replica-waits.text": "{subject} 的一个备库正在等待您的决定",
+  "replica-waits.next":
+    "该节点的数据库可以读取，请先保存所需数据。随后此命令会用主库的数据替换它的数据；参见 'muster help database'。",
+  "promotion-waits.text": "{subject} 正在等待所有节点报告各自的数据",
+  "promotion-waits.needed": "{subject} 正在等待 {needed}，那里可能有在场节点都没有的提交",
+  "promotion-waits.either": "{first} 或 {second}",
+  "promotion-waits.several": "{subject} 的各节点上是不同的数据库",
+  "promotion-waits.next": "请恢复缺席的节点。",
+  "promotion-waits.force":
+    "请恢复缺席的节点。如果它已无法恢复，'pcs node attribute {node} {order}' 会提升 {node}，并丢失这些提交。",
+  "promotion-waits.choose": "请用 'pcs node attribute NODE {order}' 选择要使用哪个节点的数据库。",
+};

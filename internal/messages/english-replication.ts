@@ -1,0 +1,30 @@
+/** About standbys whose agent measures their lag and repairs them. */
+export const ENGLISH_REPLICATION = {
+  "replica.on": "{node}: {what}",
+  "replica.lag": "{mebibytes} MiB behind",
+  "replica.late": "some seconds behind",
+  "replica.starting": "its server is starting",
+  "replica.connecting": "it is connecting to the primary",
+  "replica.disconnected": "it is not connected to the primary",
+  "replica.rewinding": "it is being rewound",
+  "replica.copying": "it is copying the database, {percent}% done",
+  "replica.failing": "it keeps trying after this error of the {error}",
+  "replica.no-primary": "it waits for a primary",
+  "replica.waits": "it waits for your decision",
+  "replica-waits.diverged": "{node} has {commits} commits of {subject} that the primary lacks",
+  "replica-waits.uncounted": "{node} may have commits of {subject} that the primary lacks",
+  "replica-waits.foreign": "{node} has another database than that of {subject}",
+  "replica-waits.text": "A standby of {subject} waits for your decision",
+  "replica-waits.next":
+    "Save what you need from that node's server, which is open for reading. This command then replaces its data with the primary's; see 'muster help database'.",
+  "promotion-waits.text": "{subject} waits until all its nodes have reported their data",
+  "promotion-waits.needed":
+    "{subject} waits for {needed}, which may have commits that no node here has",
+  "promotion-waits.either": "{first} or {second}",
+  "promotion-waits.several": "The nodes of {subject} have different databases",
+  "promotion-waits.next": "Bring the missing node back.",
+  "promotion-waits.force":
+    "Bring the missing node back. If it is lost for good, 'pcs node attribute {node} {order}' promotes {node} without those commits.",
+  "promotion-waits.choose":
+    "Choose the node whose database is to be used, with 'pcs node attribute NODE {order}'.",
+} as const;
