@@ -30,20 +30,24 @@ export interface Hindrance {
   needed?: string[];
 }
 
-export interface Measured {
+interface Measured {
   state: "in-sync" | "behind";
   evidence: string;
   lagBytes?: number;
   hindrance?: Hindrance;
 }
 
-/** The standby's own word counts before the primary's, which can be one monitor old. */
-export function measuredStandby(
-  id: string,
-  attribute: (name: string) => string | undefined,
-): Measured {
-  const [own, lag = ""] = [attribute(`${id}-state`), attribute(`${id}-lag`)];
-  if (own) return { state: "behind", evidence: `${id}-state=${own}`, hindrance: hindranceOf(own) };
+type Attributes = (name: string) => string | undefined;
+
+/** What the standby says of itself, if it has a problem. That counts before the primary's measurement, which can be older. */
+export function ownWord(id: string, attribute: Attributes): Measured | undefined {
+  const own = attribute(`${id}-state`);
+  if (!own) return undefined;
+  return { state: "behind", evidence: `${id}-state=${own}`, hindrance: hindranceOf(own) };
+}
+
+export function measuredStandby(id: string, attribute: Attributes): Measured {
+  const lag = attribute(`${id}-lag`) ?? "";
   const evidence = `${id}-lag=${lag}`;
   const [, state, bytes] = /^(in-sync|behind) (\d+)$/.exec(lag) ?? [];
   return state === "in-sync" || state === "behind"

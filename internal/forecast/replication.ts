@@ -13,7 +13,7 @@ import {
   type WorkingSet,
 } from "../scheduler/mod.ts";
 import { liveNodes, serviceName } from "./placement.ts";
-import { type Hindrance, measuredStandby } from "./postgresql.ts";
+import { type Hindrance, measuredStandby, ownWord } from "./postgresql.ts";
 import type { ForecastStep } from "./types.ts";
 import { type ForecastWarning, warning } from "./warnings.ts";
 
@@ -49,8 +49,8 @@ interface Replication {
   needsAllPeers?: true;
   /** A former primary needs a new copy of the data, even after a planned switchover. */
   locksPrimaryOut?: true;
-  /** Its signs also say why nothing is promoted. */
-  readsWithoutPrimary?: true;
+  /** For an agent that says why nothing is promoted. */
+  readWithoutPrimary?(signs: Signs): Reading | undefined;
 }
 
 /** By the agent's type. */
@@ -61,7 +61,10 @@ const AGENTS = new Map<string, Replication>([
   ["pgsqlms", { read: (signs) => unmeasured(byScore(signs, 1)) }],
   [
     "postgresql",
-    { read: ({ id, attribute }) => measuredStandby(id, attribute), readsWithoutPrimary: true },
+    {
+      read: ({ id, attribute }) => ownWord(id, attribute) ?? measuredStandby(id, attribute),
+      readWithoutPrimary: ({ id, attribute }) => ownWord(id, attribute),
+    },
   ],
   // An instance joins the Galera cluster when it is promoted, and gets a score once it may.
   ["galera", { read: behindWithoutScore }],
@@ -139,7 +142,7 @@ export function replicasOf(working: WorkingSet, instances: readonly Resource[]):
     // The type "postgresql" is common, and other providers' agents publish none of our attributes.
     const isForeign = instance.type === "postgresql" && instance.provider !== "muster";
     const agent = isForeign ? undefined : AGENTS.get(instance.type);
-    const read = hasPrimary || agent?.readsWithoutPrimary ? agent?.read : undefined;
+    const read = hasPrimary ? agent?.read : agent?.readWithoutPrimary;
     const properties = working.cib.first("configuration")?.first("crm_config");
     const reading = read?.({
       id: serviceName(instance),

@@ -48,6 +48,13 @@ test.each<[string, string, string[], string]>([
     ["a used 7 4 90 4", "b used 7 4 90 4", "c used 7 4 90 4"],
     "waiting d,e",
   ],
+  [
+    "a failed promotion",
+    "7 5 c 2 sync a,b,c",
+    ["a used 7 4 90 4", "b used 7 4 80 4", "c used 7 4 99 4"],
+    "proven",
+  ],
+  ["that node is needed", "7 5 c 2 sync a,b,c", ["a used 7 4 90 4", "c used 7 4 99 4"], "other c"],
   ["a record older than the data", THREE, ["a used 7 6 90 6", "b used 7 6 90 6"], "waiting"],
   ["an asynchronous standby after a boot", PAIR, ["a used 7 4 90 4"], "waiting b"],
   ["a new cluster, in part", "", ["a unused 1 1 9 1", "b unused 2 1 9 1"], "waiting"],
@@ -93,7 +100,7 @@ function withLog(name: string, history: Record<string, string>): string {
 }
 
 test.each([
-  ["behind the fork", "1\t0/100\tx\n2\t0/300\tx", "0/200", "0/200"],
+  ["behind the fork", "1\t0/100\tx\n2\t0/300\tx", "0/200", "0/300"],
   ["at the fork", "1\t0/100\tx\n2\t0/300\tx", "0/300", "0/300"],
   ["beyond the fork", "1\t0/100\tx\n2\t0/300\tx", "1/0", "0/300"],
   ["on an abandoned timeline", "1\t0/180\tx", "0/200", "0/100"],

@@ -148,6 +148,7 @@ function database(attributes: Record<string, string>, hasPrimary = true): Facts 
           copy.setAttribute("node2", name, value);
         for (const node of hasPrimary ? [] : ["node1", "node2", "node3"])
           copy.setAttribute(node, "master-data", "-INFINITY");
+        copy.settle();
       },
     },
     "postgresql",

@@ -57,7 +57,6 @@ postgresql_monitor() {
     is_rejoining && return $OCF_SUCCESS
     is_running || fail $OCF_NOT_RUNNING "PostgreSQL has ended by itself"
     write_password
-    rm -f "$run"/paf/score.*
     paf monitor
     case $? in
         "$OCF_SUCCESS") is_streaming || start_rejoining; return $OCF_SUCCESS ;;
@@ -71,7 +70,7 @@ postgresql_monitor() {
 postgresql_demote() {
     [ -d "$run" ] || { stop_server 30; return; }
     rm -f "$run/promoted"
-    publish "$id-lag" "" &
+    publish "$id-position" "" --private &
     # Its log fits that of the next primary, which must have all of it.
     candidate=${OCF_RESKEY_CRM_meta_notify_promote_uname%% *}
     echo "${candidate:-$node}" >"$run/upstream"

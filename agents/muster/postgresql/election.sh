@@ -8,10 +8,10 @@ UNUSED_TIMELINE='# This timeline is not an ancestor, or is unknown here.'
 # PostgreSQL's own objects have lower numbers.
 FIRST_USER_OID=16384
 
-# Sets system, timeline, received, replayed and kind:
+# Sets system, timeline, received, replayed, requested and kind:
 #   used, unused  the server has read all of its log; in an unused database nothing was ever created
 #   starting      it has not yet
-#   broken        it does not run
+#   broken        it does not run, or refuses our questions
 #   empty         the node has no database
 read_position() {
     system=0 timeline=0 received=0 replayed=0 kind=empty
@@ -19,13 +19,15 @@ read_position() {
     kind=broken
     is_running || return 0
     kind=starting
-    # shellcheck disable=SC2046
-    set -- $(query "$local_server replication=database" -c "
-        select pg_last_wal_replay_lsn(), case when greatest((select max(oid) from pg_database), (select max(oid) from pg_roles),
+    "$bindir/pg_isready" -q -U "$owner" -d "$local_server" || return 0
+    answer=$(query "$local_server replication=database" -c "
+        select pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn(), case when greatest((select max(oid) from pg_database), (select max(oid) from pg_roles),
             (select max(oid) from pg_class)) < $FIRST_USER_OID then 'unused' else 'used' end
-        where pg_is_in_recovery() and pg_last_wal_receive_lsn() is not null" -c IDENTIFY_SYSTEM 2>/dev/null)
-    [ $# = 6 ] || return 0
-    replayed=$(lsn_number "$1") kind=$2 system=$3 timeline=$4 received=$(lsn_number "$5")
+        where pg_is_in_recovery() and pg_last_wal_receive_lsn() is not null" -c IDENTIFY_SYSTEM 2>"$run/refusal") || kind=broken
+    # shellcheck disable=SC2086
+    set -- $answer
+    [ $# = 7 ] || return 0
+    replayed=$(lsn_number "$1") requested=$(lsn_number "$2") kind=$3 system=$4 timeline=$5 received=$(lsn_number "$6")
 }
 
 position() {
@@ -53,7 +55,10 @@ count_positions() {
         [ "$its_name" != "$last_primary" ] || primary_is=$its_kind
         [ -n "$2" ] && [ "$its_system" = "$2" ] || continue
         voters=$voters,$its_name
-        [ "$its_name $its_timeline" != "$last_primary $last_timeline" ] || primary_is=complete
+        case $its_name:$its_timeline in
+            "$last_primary:$last_timeline") primary_is=complete ;;
+            "$last_primary":*) primary_is=unpromoted ;;
+        esac
         [ "$its_history" -le "$newest" ] || newest=$its_history
         if [ "$its_timeline $its_lsn" = "$best_timeline $best_lsn" ]; then
             best=$best,$its_name
@@ -65,14 +70,12 @@ $1
 END
 }
 
-# elect POSITIONS: sets verdict, and what count_positions sets.
-#   proven    this node has every acknowledged commit
-#   unproven  it is to be promoted although that is not certain
-#   other     one of the nodes in best is to be promoted
-#   create    no node has a database, and this one is to create it
+# weigh POSITIONS: sets verdict, and what count_positions sets.
+#   proven    the nodes in best have every acknowledged commit
+#   unproven  one of them is to be promoted although that is not certain
 #   waiting   one of the nodes in needed has to return; if that is empty, all nodes have to answer
 #   several   the nodes have different databases
-elect() {
+weigh() {
     verdict=waiting needed=''
     chosen=${last_system:-$(first_system "$1")} || verdict=several
     count_positions "$1" "$chosen"
@@ -80,10 +83,7 @@ elect() {
         :
     elif [ -z "$last_system" ] || [ "$best_timeline" -gt "$last_timeline" ]; then
         # There is no record, or it is from an old copy of the configuration.
-        if [ "$answers" -ge "${OCF_RESKEY_CRM_meta_clone_max:-1}" ]; then
-            verdict=unproven
-            [ -n "$best" ] || { [ "${1%% *}" = "$node" ] && verdict=create && return; }
-        fi
+        [ "$answers" -lt "${OCF_RESKEY_CRM_meta_clone_max:-1}" ] || verdict=unproven
     elif [ "$primary_is" = complete ]; then
         verdict=proven
     elif [ "$mode" = sync ]; then
@@ -91,21 +91,40 @@ elect() {
             is_in "$holder" "$voters" || needed=${needed:+$needed,}$holder
         done
         case $needed in *,* | "$holders") ;; *) verdict=proven ;; esac
+    elif [ "$primary_is" = unpromoted ]; then
+        verdict=unproven
     else
         # Asynchronous replication accepts the loss of a few seconds, but only from a standby that saw its primary go.
         needed=$last_primary
-        if [ "$primary_is" != starting ] && published "$id-lag" | grep -q "^$node in-sync "; then verdict=unproven; fi
-        # The last primary is here, but without its timeline: its promotion failed.
-        if is_in "$last_primary" "$voters"; then verdict=unproven; fi
+        [ "$primary_is" != starting ] || return 0
+        for witness in $(published "$id-lag" | awk '$2 == "in-sync" { print $1 }'); do
+            ! is_in "$witness" "$voters" || verdict=unproven
+        done
+    fi
+}
+
+# elect POSITIONS: the same for this node, with two more verdicts.
+#   other   one of the nodes in best is to be promoted
+#   create  no node has a database, and this one is to create it
+elect() {
+    weigh "$1"
+    if [ "$primary_is" = unpromoted ]; then
+        # Its promotion has failed, perhaps on a full disk. So the others go first if they can do without it.
+        weigh "$(echo "$1" | awk -v name="$last_primary" '$1 != name')"
+        [ "$verdict" != waiting ] || weigh "$1"
     fi
     case $verdict in
-        proven | unproven) is_in "$node" "$best" || verdict=other ;;
-        *)
+        waiting | several)
             [ "$system" != 0 ] && is_ordered promote || return 0
             count_positions "$1" "$system"
-            if is_in "$node" "$best"; then verdict=unproven; else verdict=other; fi
+            verdict=unproven
             ;;
     esac
+    if [ -z "$best" ] && [ "${1%% *}" = "$node" ]; then
+        verdict=create
+    elif ! is_in "$node" "$best"; then
+        verdict=other
+    fi
 }
 
 # Prints the positions of the nodes in the list, once all have published theirs or five seconds have passed.
@@ -143,7 +162,7 @@ before_promotion() {
         unproven) unproven=$((newest + 1)) mode=async holders=$active ;;
         *)
             publish "master-$id" $NEVER --wait=cluster
-            [ "$verdict" != other ] || [ -z "$best" ] || publish "master-$id" 1001 --node "${best%%,*}"
+            [ "$verdict" != other ] || [ -z "$best" ] || publish "master-$id" 1000 --node "${best%%,*}"
             start_rejoining
             return
             ;;
@@ -173,11 +192,11 @@ postgresql_promote() {
     rm "$run/elected"
     stop_rejoining
     publish "master-$id" 1001 &
-    publish "$id-lag" promoting &
+    publish "$id-position" "$last_timeline promoting" --private &
     recorded=$before
     { skip_timelines "$last_timeline" && change_setting standbys "$holders" && save_record; } ||
         fail $OCF_ERR_GENERIC "cannot record the promotion"
     rm -f "$run/last-lsn" "$run/role-exists"
-    paf promote || return $OCF_ERR_GENERIC
+    PGCTLTIMEOUT=$((half_of_timeout * 2)) paf promote || return $OCF_ERR_GENERIC
     touch "$run/promoted"
 }

@@ -24,7 +24,7 @@ sub stored {
     return $ENV{OCF_RESKEY_CRM_meta_notify} // "" if $line =~ /--get-parameter notify/;
     return stored("score", $line) if $line =~ /crm_master /;
     return sprintf q(name="" host="" value="%s"), stored("$1", $line) if $line =~ /attrd_updater .*--name "(\w+)/;
-    return CORE::readpipe($line);
+    return CORE::readpipe($line =~ /crm_node --partition/ ? "$line | tee $folder/members" : $line);
 };
 $0 = shift;
 do $0;

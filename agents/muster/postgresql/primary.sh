@@ -63,12 +63,10 @@ publish_changed() {
 # PAF has said which standbys may be promoted. Among these, one that is in sync goes first.
 publish_scores() {
     scores=$(published "master-$id") known=$(published "$id-lag")
-    for file in "$run"/paf/score.*; do
-        [ -e "$file" ] || continue
-        each=${file#"$run"/paf/score.}
+    for each in $(noted paf/members); do
         lag=$(echo "$lags" | awk -v name="$each" '$1 == name { print $2, $3; exit }')
-        case $(cat "$file"):$lag in
-            1001:*) score=1001 lag=primary ;;
+        case $(noted "paf/score.$each"):$lag in
+            1001:*) publish_changed "master-$id" 1001 "$each" "$scores"; continue ;;
             -* | *:) score=$NEVER ;;
             *:in-sync*) score=1000 ;;
             *) score=900 ;;
@@ -83,6 +81,7 @@ lead() {
         # pg_rewind sees a new timeline only after a checkpoint.
         sql -c checkpoint >/dev/null 2>&1 &
         forget_order promote &
+        publish "$id-lag" "" &
     fi
     create_role
     set_state ""
@@ -99,6 +98,7 @@ lead() {
         # An old copy of the configuration was loaded, so nothing is known of earlier promotions.
         last_system=$1 last_timeline=$((0x$2)) last_primary=$node unproven=$((0x$2)) mode=async holders=$(noted standbys)
     fi
+    publish "$id-position" "$last_timeline primary" --private
     update_holders && publish_scores
 }
 

@@ -92,18 +92,18 @@ copy_data() {
     attempt copy run_copy && forget_order rejoin
 }
 
-# Where this node's log and the primary's part: at the first end of a timeline on which their histories disagree.
+# Sets fork, the position up to which this node's timeline is the primary's: the first at which their histories disagree.
 find_fork() {
     theirs=''
     [ "$last_timeline" = 1 ] || theirs=$(query "$primary replication=true" -F '
 ' -c "TIMELINE_HISTORY $last_timeline") || return
-    fork=$replayed
+    fork=''
     for end in $({
         cat "$(history_file "$timeline")" 2>/dev/null
         printf '%s\n' "$theirs" "$last_timeline $primary_lsn"
     } | awk '$1 ~ /^[0-9]+$/ { print $1, $2 }' | sort | uniq -u | cut -d' ' -f2); do
         end=$(lsn_number "$end")
-        [ "$end" -ge "$fork" ] || fork=$end
+        [ "$end" -ge "${fork:=$end}" ] || fork=$end
     done
 }
 
@@ -137,6 +137,15 @@ rewind_data() {
     attempt rewind run_rewind && forget_order rejoin
 }
 
+# The log ends with the beginning of a record that the old primary never completed. If that reaches into the next file,
+# PostgreSQL waits for its rest, and pg_rewind sees nothing to undo. A length of zero makes it the end of the log.
+cut_torn_record() {
+    stop_server 600 && keep_diverged_log || return
+    [ "$(lsn_number "$(control_data 'Minimum recovery ending location')")" -le "$fork" ] || return 0
+    as_owner dd if=/dev/zero of="$datadir/pg_wal/$(printf %08X "$timeline")$(segment_of "$fork")" bs=1 count=4 \
+        seek=$((fork % $(control_data 'Bytes per WAL segment'))) conv=notrunc,nocreat,fsync status=none
+}
+
 # Whether the primary has already removed the part of the log that this node needs next.
 is_too_old() {
     [ "$(ask_primary "select min(substr(name, 9) collate \"C\") > '$(segment_of "$received")'
@@ -160,6 +169,10 @@ follow_log() {
         return
     fi
     set_state connecting
+    if [ "$timeline" -lt "$last_timeline" ] && [ "$replayed" = "$fork" ] && [ "$requested" -gt "$fork" ] && [ "$cut_at" != "$fork" ]; then
+        attempt repair cut_torn_record && cut_at=$fork
+        return
+    fi
     change_setting upstream "$last_primary"
     [ "$stalled_at" = "$last_timeline $replayed" ] || stalled_at="$last_timeline $replayed" stalls=0
     stalls=$((stalls + 1))
@@ -197,13 +210,14 @@ create_database() {
 }
 
 # Without a primary, nobody gives promotion scores. These positions may be outdated, so before_promotion checks again.
+# A standby that was streaming keeps its empty state if it can, because a change would interrupt the failover.
 seek_promotion() {
     publish "$id-position" "$(position)" --private
     elect "$(positions position)"
     case $verdict in
-        proven | unproven) set_state electable; publish "master-$id" 1000 ;;
+        proven | unproven) [ -z "$(noted state)" ] || set_state electable; publish "master-$id" 1000 ;;
         create) attempt create create_database; return ;;
-        other) [ "$system" = 0 ] || set_state outdated ;;
+        other) [ "$system" = 0 ] || [ -z "$(noted state)" ] || set_state outdated ;;
         *)
             # At first, the other nodes may just not have noticed yet.
             [ $((rounds += 1)) -gt 10 ] || return
@@ -220,13 +234,14 @@ rejoin() {
         if [ -e "$datadir/PG_VERSION" ] && [ "$(rewind_mark)" != begun ] && ! is_running; then attempt start start_standby; fi
         read_position
         [ "$system" = 0 ] || rm -f "$aside/rewind"
+        if [ "$kind" = broken ] && is_running; then attempt query sh -c 'cat "$0"; false' "$run/refusal"; fi
         # If someone has promoted the server by hand, the monitor has to see that.
         [ "$kind" != starting ] || [ "$(sql -c 'select pg_is_in_recovery()' 2>/dev/null)" != f ] || return 0
         if ! read_record; then
             sleep 5
             continue
         fi
-        case $(published "$id-lag" | awk -v name="$last_primary" '$1 == name { print $2 }') in
+        case $(positions position | awk -v name="$last_primary" '$1 == name { print $2 }') in
             primary) rounds=0; attempt connection find_primary && follow_primary ;;
             promoting) ;;
             *) seek_promotion ;;

@@ -163,6 +163,7 @@ stop_server() {
     return 1
 }
 
+# A server that asks for a part of the log that does not exist calls that streaming too.
 is_streaming() {
-    [ "$(sql -c 'select status from pg_stat_wal_receiver' 2>/dev/null)" = streaming ]
+    [ "$(sql -c 'select status from pg_stat_wal_receiver where receive_start_lsn <= pg_last_wal_replay_lsn()' 2>/dev/null)" = streaming ]
 }

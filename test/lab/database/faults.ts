@@ -171,6 +171,18 @@ export const FAULTS: Record<string, (scene: Scene) => Promise<string | undefined
     speedUp(scene.standbys[0]);
     await scene.client.writes(LIMIT_S);
   },
+  async "crash-within-a-long-record"(scene) {
+    for (const node of scene.standbys) slowDown(node, 4000);
+    const record = "select pg_logical_emit_message(true, 'long', repeat('x', 70000000))";
+    sql(scene.primary, `set synchronous_commit = local; ${record}`);
+    const hasBegun = "select pg_last_wal_receive_lsn() - pg_last_wal_replay_lsn() > 17000000";
+    const haveBegun = (): boolean =>
+      scene.standbys.every((node) => sql(node, hasBegun).out === "t\n");
+    await until("both standbys have a part of it", haveBegun, 60);
+    await powerOff(scene.primary);
+    for (const node of scene.standbys) speedUp(node);
+    await scene.client.writes(LIMIT_S);
+  },
   "primary-disk-full": async (scene) => void (await fillDisk(scene, scene.primary)),
   "standby-disk-full": async (scene) => void (await fillDisk(scene, scene.standbys[0])),
   async "power-cut-stale-standby-first"(scene) {
