@@ -129,10 +129,11 @@ elect() {
 
 # Prints the positions of the nodes in the list, once all have published theirs or five seconds have passed.
 collect_votes() {
-    for _ in $(seq 50); do
+    deadline=$(($(date +%s) + 5))
+    while :; do
         votes=$(positions vote | awk -v list=",$1," 'index(list, "," $1 ",")')
-        [ "$(list_of "$(echo "$votes" | cut -d' ' -f1)")" != "$1" ] || break
-        sleep 0.1
+        [ "$(list_of "$(echo "$votes" | cut -d' ' -f1)")" != "$1" ] && [ "$(date +%s)" -le "$deadline" ] || break
+        sleep 0.05
     done
     echo "$votes"
 }
@@ -142,14 +143,15 @@ collect_votes() {
 before_promotion() {
     rm -f "$run/elected" "$run"/paf/*
     candidate=${OCF_RESKEY_CRM_meta_notify_promote_uname%% *}
-    read_record || return
     read_position
+    [ "$candidate" != "$node" ] || [ "$system" = 0 ] || paf notify &
+    notifying=$!
+    read_record || return
     publish "$id-vote" "$(position)" --private
     if [ "$candidate" != "$node" ]; then
         [ -z "$(noted upstream)" ] || change_setting upstream "$candidate"
         return
     fi
-    [ "$system" = 0 ] || paf notify
     active=$OCF_RESKEY_CRM_meta_notify_start_uname
     for each in $OCF_RESKEY_CRM_meta_notify_active_uname; do
         case " $OCF_RESKEY_CRM_meta_notify_stop_uname " in *" $each "*) ;; *) active="$active $each" ;; esac
@@ -164,10 +166,12 @@ before_promotion() {
             publish "master-$id" $NEVER --wait=cluster
             [ "$verdict" != other ] || [ -z "$best" ] || publish "master-$id" 1000 --node "${best%%,*}"
             start_rejoining
+            wait "$notifying"
             return
             ;;
     esac
     [ "$synchronous" = true ] || mode=async
+    wait "$notifying"
     # PAF compares the positions once more. Its own are too low after a restart, and it would wait for a node that has none.
     list_of "$voters" | tr -d '\n' | tr , ' ' >"$run/paf/nodes.$node"
     echo "$votes" | while read -r its_name _ _ its_timeline its_lsn _; do

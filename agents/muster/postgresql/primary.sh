@@ -102,9 +102,10 @@ lead() {
     update_holders && publish_scores
 }
 
-# After this, the shutdown has little to write, and does not wait for a standby that is far behind.
+# After this, the shutdown has little to write, and does not wait for a standby that is gone or far behind.
 before_demotion() {
     sql -c checkpoint -c "select pg_terminate_backend(pid) from pg_stat_replication
         where application_name <> '${OCF_RESKEY_CRM_meta_notify_promote_uname%% *}'
-        and flush_lsn < (select max(flush_lsn) from $STANDBYS) - 16 * $MEBIBYTE" >/dev/null
+        and (flush_lsn < (select max(flush_lsn) from $STANDBYS) - 16 * $MEBIBYTE
+            or usename = '$ROLE' and application_name <> all (string_to_array('$OCF_RESKEY_CRM_meta_notify_active_uname', ' ')))" >/dev/null
 }

@@ -61,6 +61,8 @@ ask_primary() {
 }
 
 has_room_for_copy() {
+    rm -rf "$aside/copy"
+    ! mountpoint -q "$datadir" || { echo "$datadir is a mount point; put the data into a folder below it"; return 1; }
     size=$(ask_primary 'select sum(pg_database_size(oid))::bigint / 1048576 from pg_database') && make_aside || return
     free=$(df -Pm "$aside" | awk 'NR == 2 { print $4 }')
     [ "$free" -gt $((size + size / 10 + 64)) ] ||
@@ -68,8 +70,6 @@ has_room_for_copy() {
 }
 
 run_copy() {
-    rm -rf "$aside/copy"
-    has_room_for_copy || return
     set_state copying 0
     as_owner "$bindir/pg_basebackup" -d "$primary" -D "$aside/copy" -w --checkpoint=fast --progress &
     copier=$!
@@ -86,10 +86,13 @@ run_copy() {
     mv -T "$aside/copy" "$datadir" && sync "$aside" "${aside%/*}"
 }
 
-# The old data stay in place until the copy is complete.
+# The old data stay in place until the copy is complete. A copy burdens the primary, so each failure lengthens the pause.
 copy_data() {
     change_setting upstream ""
+    [ "$(date +%s)" -ge "${next_copy:-0}" ] && attempt copy has_room_for_copy || return
     attempt copy run_copy && forget_order rejoin
+    next_copy=$(($(date +%s) + ${copy_pause:=0}))
+    copy_pause=$((copy_pause < 600 ? copy_pause * 2 + 10 : copy_pause))
 }
 
 # Sets fork, the position up to which this node's timeline is the primary's: the first at which their histories disagree.

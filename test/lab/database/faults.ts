@@ -38,7 +38,7 @@ export function addDisk(node: string): void {
 }
 
 /** A watchdog loses its power too. */
-async function powerOff(...nodes: string[]): Promise<void> {
+export async function powerOff(...nodes: string[]): Promise<void> {
   const kills = nodes.map((node) => Bun.spawn([LAB, "kill", node], { env: process.env }).exited);
   await Promise.all(kills);
   for (const node of nodes) appendFileSync(join(LAB_STATE, "fence", `${node}.watchdog`), "V");
@@ -49,7 +49,7 @@ export function powerOn(...nodes: string[]): void {
 }
 
 /** Until the node's next boot, or `speedUp`. */
-function slowDown(node: string, kilobytes: number): void {
+export function slowDown(node: string, kilobytes: number): void {
   const limit = kilobytes === 0 ? "" : `limit rate over ${kilobytes} kbytes/second`;
   must(
     node,
@@ -57,12 +57,12 @@ function slowDown(node: string, kilobytes: number): void {
   );
 }
 
-function speedUp(node: string): void {
+export function speedUp(node: string): void {
   on(node, "nft delete table inet slow");
 }
 
 /** Writes to the log without waiting for a standby. */
-function writeLog(primary: string, megabytes: number): void {
+export function writeLog(primary: string, megabytes: number): void {
   sql(
     primary,
     `set synchronous_commit = local; select count(pg_logical_emit_message(true, 'bulk', repeat('x', 1000000))) from generate_series(1, ${megabytes})`,

@@ -1,0 +1,205 @@
+/** The later life of the database of the guide, with a fence device. See checks.ts for its use. */
+import { readFileSync } from "node:fs";
+import { ensure, runChecks } from "./checks.ts";
+import { Client, primaryOf, sql, streams } from "./database/client.ts";
+import { powerOff, powerOn, slowDown, speedUp, writeLog } from "./database/faults.ts";
+import {
+  createDatabase,
+  databaseRoot,
+  inSync,
+  NODES,
+  setUpByGuide,
+  statusOn,
+} from "./database/guide.ts";
+import { install, lab, must, on, until } from "./machines.ts";
+import { VIP } from "./services.ts";
+
+const LIMIT_S = 240;
+const DATA = "/var/lib/postgresql/17/main";
+
+function shown(node: string, line: string): string {
+  const printed = must(node, `${line} 2>&1`);
+  console.log(`${node}# ${line}\n${printed}`);
+  return printed;
+}
+
+function init(nodes: string[]): void {
+  lab("reboots", "off");
+  must("node1", `echo lab | muster init ${nodes.join(" ")} --fence fence_lab`);
+  must("node1", "pcs property set load-threshold=0%");
+}
+
+async function told(node: string, words: RegExp): Promise<string> {
+  const says = (): boolean => words.test(on(node, "muster status").out);
+  await until(`the status says ${words}`, says, LIMIT_S, 1000);
+  return shown(node, "muster status | sed '/^\\* The nodes are connected/,$d'");
+}
+
+async function ensureNoLoss(client: Client, nodes: string[]): Promise<void> {
+  await inSync(nodes, LIMIT_S);
+  await client.writes(LIMIT_S);
+  const writes = client.acknowledged();
+  ensure(client.lacking(primaryOf(nodes)!, writes) === 0, "acknowledged writes are lost");
+}
+
+/** As the guide did up to 0.4.0. */
+async function setUpWithPaf(): Promise<void> {
+  const paf = readFileSync(`${import.meta.dir}/database/paf.yaml`, "utf8");
+  install(["node1"], "/root/paf.yaml", paf.replace("192.0.2.54", VIP));
+  for (const node of NODES) {
+    createDatabase(node);
+    must(
+      node,
+      `printf '%s\\n' "listen_addresses = '*'" "wal_log_hints = on" "synchronous_standby_names = 'ANY 1 (*)'" \\
+        "primary_conninfo = 'host=${VIP} user=replicator password=lab application_name=${node} target_session_attrs=primary'" \\
+        >/etc/postgresql/17/main/conf.d/cluster.conf
+      printf '%s\\n' "host replication all samehost reject" "host replication,postgres replicator samenet scram-sha-256" \\
+        >>/etc/postgresql/17/main/pg_hba.conf
+      systemctl disable --now postgresql postgresql@17-main`,
+    );
+  }
+  must("node1", "pg_ctlcluster 17 main start");
+  sql("node1", "set synchronous_commit = local; create user replicator superuser password 'lab'");
+  for (const node of NODES.slice(1))
+    must(
+      node,
+      `rm -r ${DATA}; runuser -u postgres -- pg_basebackup -c fast -d 'host=node1 user=replicator password=lab' -D ${DATA}`,
+    );
+  must("node1", "pg_ctlcluster 17 main stop; muster apply /root/paf.yaml --yes --wait");
+  await until("PAF replicates", () => streams(NODES, 2), LIMIT_S, 1000);
+}
+
+async function changeOver(): Promise<void> {
+  init(NODES);
+  await setUpWithPaf();
+  const client = await Client.start("node1", [VIP]);
+  const isConnected = (): boolean =>
+    /"connected"/.test(JSON.stringify(statusOn("node1")?.resources));
+  await until("PAF's standbys are called connected", isConnected, LIMIT_S, 1000);
+  const fromS = Date.now() / 1000;
+  shown(
+    "node1",
+    `muster example postgresql address=${VIP} >new.yaml; muster apply new.yaml --yes --wait`,
+  );
+  await ensureNoLoss(client, NODES);
+  console.log(`no write for ${client.outageS(fromS).toFixed(0)} s`);
+  for (const node of NODES) must(node, `! ls -d ${DATA}.muster/data-*`);
+  shown("node1", "muster diff new.yaml && ! crm_mon -1 | grep -A9 Failed");
+  client.stop();
+}
+
+async function existing(): Promise<void> {
+  init(NODES);
+  for (const node of NODES) createDatabase(node);
+  sql("node2", "create table old as select repeat('x', 1000) from generate_series(1, 60000)");
+  setUpByGuide(NODES);
+  ensure(primaryOf(NODES) === "node2", "the database in use is not the primary");
+  await inSync(NODES, LIMIT_S);
+  const client = await Client.start("node2", [VIP]);
+  ensure(sql("node3", "select count(*) from old").out === "60000\n", "the old rows are missing");
+  const isSuperuser = "select rolsuper from pg_roles where rolname = 'muster_replication'";
+  ensure(sql("node2", isSuperuser).out === "f\n", "the replication user is a superuser");
+  const password = "sed 's/.*://' /run/resource-agents/postgresql-postgres/passfile";
+  for (const node of NODES)
+    must(
+      node,
+      `! ${password} | grep -rqsf - /var/log /var/lib/pacemaker /etc /proc/[0-9]*/cmdline`,
+    );
+  shown("node1", "muster check --timeout 120 | grep -i -B1 -A2 'postgres' || true");
+  await plannedWork(client);
+  await lag(client);
+  await longCopy(client);
+  client.stop();
+}
+
+async function plannedWork(client: Client): Promise<void> {
+  const primary = primaryOf(NODES)!;
+  shown(primary, "muster rolling restart --yes node2 | tail -n 12");
+  await ensureNoLoss(client, NODES);
+  must("node1", "pcs resource disable postgres-clone --wait; pcs resource enable postgres-clone");
+  await ensureNoLoss(client, NODES);
+  must("node1", "! crm_mon -1 | grep -A9 Failed");
+}
+
+async function lag(client: Client): Promise<void> {
+  const primary = primaryOf(NODES)!;
+  const [slow, good] = NODES.filter((node) => node !== primary) as [string, string];
+  slowDown(slow, 100);
+  writeLog(primary, 60);
+  await told(primary, new RegExp(`${slow}: \\d+ MiB behind`));
+  must(primary, `! muster node can-stop ${good} --wait 1`);
+  // The slow standby does not hold up a switch by hand.
+  const fromS = Date.now() / 1000;
+  must(primary, `pcs resource move postgres-clone ${good} --promoted`);
+  await client.writes(LIMIT_S);
+  console.log(`a switch beside a slow standby: no write for ${client.outageS(fromS).toFixed(0)} s`);
+  speedUp(slow);
+  await ensureNoLoss(client, NODES);
+}
+
+async function longCopy(client: Client): Promise<void> {
+  const primary = primaryOf(NODES)!;
+  const [empty, good] = NODES.filter((node) => node !== primary) as [string, string];
+  must(good, `pcs node standby ${empty} --wait`);
+  must(empty, `rm -r ${DATA}`);
+  slowDown(empty, 700);
+  must(good, `pcs node unstandby ${empty}`);
+  await told(good, /copying the database, [1-9]\d*% done/);
+  must(good, `pcs node standby ${empty} --wait`);
+  must(empty, "! pgrep pg_basebackup");
+  must(good, `pcs node unstandby ${empty}`);
+  await told(good, /copying the database/);
+  await powerOff(primary);
+  const seconds = await until("a promotion", () => primaryOf([good]) === good, LIMIT_S);
+  console.log(`promoted after ${seconds.toFixed(0)} s, during a copy`);
+  powerOn(primary);
+  speedUp(empty);
+  await ensureNoLoss(client, NODES);
+}
+
+/** With the paths of the PostgreSQL project's packages for Red Hat, which create no database. */
+async function pair(): Promise<void> {
+  const nodes = NODES.slice(0, 2);
+  init(nodes);
+  for (const node of nodes)
+    must(
+      node,
+      "ln -s /usr/lib/postgresql/17 /usr/pgsql-17; install -d -o postgres /var/lib/pgsql/17",
+    );
+  setUpByGuide(nodes);
+  await inSync(nodes, LIMIT_S);
+  for (const node of nodes) {
+    must(node, "echo 'host postgres app samenet trust' >>/var/lib/pgsql/17/data/pg_hba.conf");
+    sql(node, "select pg_reload_conf()");
+  }
+  const client = await Client.start("node1", [VIP]);
+  await Bun.sleep(6000);
+  // Commits that node2 never gets.
+  slowDown("node2", 0);
+  await client.writes(LIMIT_S);
+  await powerOff("node1");
+  speedUp("node2");
+  await client.writes(LIMIT_S);
+  powerOn("node1");
+  const status = await told("node2", /node1 has \d+ commits/);
+  must("node2", /pcs node attribute node1 .*/.exec(status)![0]);
+  await inSync(nodes, LIMIT_S);
+  must("node1", "ls /var/lib/pgsql/17/data.muster/log-*/0*");
+  // node1 misses commits, and is then the only node.
+  must("node2", "pcs node standby node1 --wait");
+  await client.writes(LIMIT_S);
+  must("node2", "pcs node standby node2 --wait; pcs node unstandby node1");
+  const waiting = await told("node1", /waits for node2/);
+  ensure(primaryOf(nodes) === undefined, "the stale node was promoted");
+  must("node1", /pcs node attribute [^']*/.exec(waiting)![0]);
+  await client.writes(LIMIT_S);
+  must("node1", "pcs node unstandby node2");
+  await told("node1", /node2 has \d+ commits/);
+  client.stop();
+}
+
+await runChecks({ nodes: 3, bare: true, root: databaseRoot }, [
+  { name: "existing", run: existing, spoils: true },
+  { name: "pair", run: pair, spoils: true },
+  { name: "change-over", run: changeOver, spoils: true },
+]);
