@@ -46,8 +46,9 @@ export function ownWord(id: string, attribute: Attributes): Measured | undefined
   return { state: "behind", evidence: `${id}-state=${own}`, hindrance: hindranceOf(own) };
 }
 
-export function measuredStandby(id: string, attribute: Attributes): Measured {
-  const lag = attribute(`${id}-lag`) ?? "";
+export function measuredStandby(id: string, attribute: Attributes): Measured | undefined {
+  const lag = attribute(`${id}-lag`);
+  if (lag === undefined) return undefined;
   const evidence = `${id}-lag=${lag}`;
   const [, state, bytes] = /^(in-sync|behind) (\d+)$/.exec(lag) ?? [];
   return state === "in-sync" || state === "behind"

@@ -62,7 +62,8 @@ const AGENTS = new Map<string, Replication>([
   [
     "postgresql",
     {
-      read: ({ id, attribute }) => ownWord(id, attribute) ?? measuredStandby(id, attribute),
+      read: ({ id, attribute }) =>
+        ownWord(id, attribute) ?? measuredStandby(id, attribute) ?? UNKNOWN,
       readWithoutPrimary: ({ id, attribute }) => ownWord(id, attribute),
     },
   ],

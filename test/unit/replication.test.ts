@@ -169,7 +169,7 @@ test("a measured standby that keeps up is in sync, whatever its lag in bytes", (
 
 test.each([
   [{ "data-lag": "behind 310378496" }, "node2: 296 MiB behind"],
-  [{}, "node2: it is not connected to the primary"],
+  [{ "data-lag": "disconnected" }, "node2: it is not connected to the primary"],
   [{ "data-lag": "in-sync 0", "data-state": "copying 43" }, "43% done"],
   [{ "data-state": "failing copy 9 MiB are free" }, "copy: 9 MiB are free"],
 ])("a measured standby with %j holds planned work back", (attributes, told) => {

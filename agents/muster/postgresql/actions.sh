@@ -10,10 +10,10 @@ postgresql_validate() {
     is_number "$pgport" || fail $OCF_ERR_CONFIGURED "pgport is not a number: $pgport"
 }
 
-# What an instance that is stopped, or whose server has ended, must no longer claim.
+# What an instance must not claim while its server does not run.
 withdraw() {
     publish "master-$id" "" &
-    publish "$id-lag" "" &
+    publish "$id-lag" disconnected &
     publish "$id-position" "" --private &
     publish "$id-vote" "" --private &
     wait
@@ -32,6 +32,7 @@ postgresql_start() {
     printf '%s\n' "$bindir" "$pgdata" "$datadir" >"$run/paths" || fail $OCF_ERR_GENERIC "cannot write into $run"
     # PAF's own scores are permanent, so a cluster that has changed over from it still has them.
     "$HA_SBIN_DIR/crm_attribute" --node "$node" --name "master-$id" --delete --quiet >/dev/null
+    withdraw
     set_state starting
     start_rejoining
     for _ in $(seq 50); do
@@ -46,6 +47,7 @@ postgresql_stop() {
     [ -d "$run" ] || return $OCF_SUCCESS
     set_state ""
     withdraw
+    publish "$id-lag" ""
     rm -rf "$run"
 }
 

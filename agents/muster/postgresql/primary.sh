@@ -81,7 +81,7 @@ lead() {
         # pg_rewind sees a new timeline only after a checkpoint.
         sql -c checkpoint >/dev/null 2>&1 &
         forget_order promote &
-        publish "$id-lag" "" &
+        publish "$id-lag" primary &
     fi
     create_role
     set_state ""
