@@ -38,7 +38,7 @@ async function choose(argv0: string, words: string[]): Promise<number> {
   }
   const command = commandNamed(first);
   if (command !== undefined) return run(command, words.slice(1), first);
-  errOut(`muster: unknown command '${first}'. See 'muster --help'.\n`);
+  errOut((await import("./unknown-command.ts")).unknownCommand(first, words.slice(1)));
   return 1;
 }
 

@@ -6,6 +6,7 @@ import {
   parseWords,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { sandboxHint } from "../../internal/command-support/sandbox/mod.ts";
 import { lastLines } from "../../internal/command-support/service-output/mod.ts";
 import {
   readCheckedOverview,
@@ -35,6 +36,11 @@ export async function main(argv: string[]): Promise<number> {
   const info = await callEngine("info", {}, PATIENT);
   if (!info.ok && shutOut(info.error)) {
     errOut("muster status: permission denied; run it as root or a member of haclient\n");
+    return VERDICT_CODES.unknown;
+  }
+  const hint = info.ok || json ? null : sandboxHint("muster status");
+  if (hint !== null) {
+    out(hint);
     return VERDICT_CODES.unknown;
   }
   const overview = await withRecent(await readCheckedOverview());

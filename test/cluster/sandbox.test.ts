@@ -119,3 +119,13 @@ test("an engine that ends for good is not started again", async () => {
     expect(readFileSync(log, "utf8").match(/ ended: /g)).toHaveLength(1);
   });
 }, 300_000);
+
+test("muster status outside a running sandbox tells how to ask it", async () => {
+  await withCluster({ nodes: 1, net: 73 }, async ({ dir }) => {
+    const env = { MUSTER_SANDBOX: dir, MUSTER_ROOT: mkdtempSync(join(scratch, "blank")) };
+    const { exitCode, stdout } = Bun.spawnSync([musterBinary, "status"], { env });
+    expect(`${exitCode} ${stdout}`).toMatch(
+      /^3 .*\n +muster sandbox exec node1 -- muster status\n$/,
+    );
+  });
+});

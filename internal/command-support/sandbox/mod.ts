@@ -1,5 +1,6 @@
 /** The folders and processes of a sandbox. */
 export { cut, cutAddresses, heal } from "./cut.ts";
+export { sandboxHint } from "./hint.ts";
 export {
   ARBITRATOR,
   defaultDir,
