@@ -17,6 +17,7 @@ export const CHINESE = {
   "Has warnings": "请留意",
   "Needs attention": "需要处理",
   "Skip to the content": "跳到正文",
+  "No contact with {0}": "与 {0} 失去联系",
   "No contact with this node. What you see is out of date: open the page of another node.":
     "与此节点失去联系。当前内容已过时，请打开其他节点的页面。",
   "This page is a machine translation. The English text is authoritative.":

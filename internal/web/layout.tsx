@@ -1,4 +1,5 @@
 import type { Child, FC, PropsWithChildren } from "hono/jsx";
+import type { Overview } from "../status/mod.ts";
 import { assetAddress } from "./assets.ts";
 import { type Frame, FrameContext, t, useFrame } from "./frame.ts";
 
@@ -38,13 +39,7 @@ export const Page: FC<PropsWithChildren<{ title: string }>> = ({ title, children
         <a class="skip" href="#main">
           {t("Skip to the content")}
         </a>
-        {live && (
-          <p id="stale" class="warning" role="alert" hidden>
-            {t(
-              "No contact with this node. What you see is out of date: open the page of another node.",
-            )}
-          </p>
-        )}
+        {live && <NoContact overview={live.overview} />}
         <Header />
         <main id="main" class="stack">
           {children}
@@ -52,6 +47,24 @@ export const Page: FC<PropsWithChildren<{ title: string }>> = ({ title, children
         <Footer />
       </body>
     </html>
+  );
+};
+
+/** `live.js` shows this, and completes the links. A sandbox has one page for all its nodes. */
+const NoContact: FC<{ overview: Overview }> = ({ overview: { nodes, seenFrom } }) => {
+  const { cluster, inSandbox } = useFrame();
+  const others = nodes.filter(({ name, type }) => type === "member" && name !== seenFrom);
+  const title = `${t("No contact with {0}", seenFrom)} · ${cluster ?? "muster"}`;
+  return (
+    <p id="stale" class="warning" role="alert" data-title={title} hidden>
+      {t("No contact with this node. What you see is out of date: open the page of another node.")}
+      {(inSandbox ? [] : others).map(({ name }) => (
+        <>
+          {" "}
+          <a href="/">{name}</a>
+        </>
+      ))}
+    </p>
   );
 };
 

@@ -115,6 +115,9 @@ test.skipIf(chromiumPath === null)(
       expect(await page.locator(":focus").textContent()).toBe("web");
       opened.dispose();
       await page.getByText("No contact with this node").waitFor();
+      expect(await page.title()).toStartWith("No contact with node1");
+      const other = await page.locator("#stale a").last().getAttribute("href");
+      expect(other).toBe(`https://node3:${new URL(page.url()).port}/`);
 
       await enterSandbox(page, cluster);
       expect(complaints).toEqual([]);

@@ -94,6 +94,9 @@ async function refresh() {
 
 function markStale() {
   banner.hidden = false;
+  document.title = banner.dataset.title;
+  // The other nodes serve their pages on the same port.
+  for (const link of banner.querySelectorAll("a")) link.hostname = link.textContent;
 }
 
 function expectNewsIn(ms) {
