@@ -105,7 +105,13 @@ const ClusterEvent = z.discriminatedUnion("kind", [
   event("ticket-changed", { ticket: text, from: text, to: text }),
   event("configuration-changed", { version: text, user: text, origin: text }),
   // `uncloned`: the primitives that the change has taken out of a clone.
-  event("configuration-edits", { version: text, edits: text, uncloned: names }),
+  // `deleted`: primitives and bundles.
+  event("configuration-edits", {
+    version: text,
+    edits: text,
+    uncloned: names,
+    deleted: names.exactOptional(),
+  }),
   // `checkpoint`: a copy of the file as it was before. Keys are not copied.
   event("file-changed", { path: text, user: text.nullable(), checkpoint: text.nullable() }),
   event("gap", {}),

@@ -26,7 +26,7 @@ import {
 import type { Facts } from "./facts.ts";
 import { failureRemedy } from "./failure-remedy.ts";
 import { type Gap, gapsOf } from "./gaps.ts";
-import { byTime, is, type LineOf } from "./line.ts";
+import { byTime, is, type Line, type LineOf } from "./line.ts";
 import { Prover } from "./proof.ts";
 import { rejoinedMs } from "./rejoining.ts";
 import { isRemoved, unfencedRemoval } from "./removals.ts";
@@ -264,10 +264,15 @@ function isDeleted({ resource }: Gap, { settings }: Facts): boolean {
 /** When what is still away was deleted, if a change tells that and it cannot be running. */
 function deletedMs(gap: Gap, facts: Facts): number | undefined {
   if (gap.toMs !== null || gap.mayRun || !isDeleted(gap, facts)) return undefined;
-  const keys = [`primitive ${gap.resource}`, `bundle ${gap.resource.replace(BUNDLE_PART, "")}`];
-  return facts.changes.findLast(({ edits }) =>
+  const ids = [gap.resource, gap.resource.replace(BUNDLE_PART, "")];
+  const keys = [`primitive ${ids[0]}`, `bundle ${ids[1]}`];
+  const change = facts.changes.findLast(({ edits }) =>
     edits.some(({ key, setting }) => setting === null && keys.includes(key)),
-  )?.atMs;
+  );
+  // The status and the alert read no earlier configurations, so they depend on the event.
+  const isDeletion = (line: Line): boolean =>
+    is(line, "configuration-edits") && ids.some((id) => line.event.deleted?.includes(id));
+  return (change ?? facts.lines.findLast(isDeletion))?.atMs;
 }
 
 /** After this, nothing concerns it any more. Its stop may come after its deletion. */

@@ -33,10 +33,19 @@ export function configurationEvents(before: Element, after: Element): ClusterEve
   const changed = { kind: "configuration-changed", version, user, origin } as const;
   const edits = changeSummary(before, after).join("; ");
   if (edits === "") return [changed];
-  const uncloned = [
-    ...new Set(clonedPrimitives(before)).difference(new Set(clonedPrimitives(after))),
+  const gone = (idsOf: (cib: Element) => string[]): string[] => [
+    ...new Set(idsOf(before)).difference(new Set(idsOf(after))),
   ];
-  return [changed, { kind: "configuration-edits", version, edits, uncloned }];
+  const [uncloned, deleted] = [gone(clonedPrimitives), gone(primitivesAndBundles)];
+  const ids = { uncloned, ...(deleted.length > 0 && { deleted }) };
+  return [changed, { kind: "configuration-edits", version, edits, ...ids }];
+}
+
+function primitivesAndBundles(cib: Element): string[] {
+  const resources = cib.first("configuration")?.first("resources");
+  return ["primitive", "bundle"]
+    .flatMap((name) => resources?.descendants(name) ?? [])
+    .map(({ id }) => id);
 }
 
 function clonedPrimitives(cib: Element): string[] {
