@@ -6,6 +6,7 @@ import {
   ownPart,
   partJson,
   readIncident,
+  recentPart,
   saveIncident,
 } from "../../internal/command-support/incident/mod.ts";
 import {
@@ -84,7 +85,7 @@ async function showChanges({ json, hours }: Options): Promise<void> {
 
 async function showTimeline({ brief, json, hours = "24" }: Options): Promise<void> {
   const [sinceMs, nowMs] = [hoursAgo(hours), Date.now()];
-  const part = await ownPart(undefined, sinceMs);
+  const part = await recentPart(sinceMs);
   const facts = factsOf([part], nowMs);
   facts.remarks.push(
     ...(part.leftOut ?? []).map((text) => say("left-out", { what: say("english", { text }) })),

@@ -57,11 +57,15 @@ export class Causes {
     );
     const decidedMs = decisions[content + 1]?.atMs;
     const untilMs = decidedMs ?? gap.fromMs;
-    const due = this.#dueAnyway(gap, decisions[content], decisions[content + 1]);
-    const isCleared = ({ change, atMs }: Cause): boolean =>
-      due !== undefined && change !== undefined && atMs > decisions[content]!.atMs;
     const all = (ms: number): Cause[] =>
       this.#triggers.filter(({ atMs }) => atMs >= ms && atMs <= untilMs);
+    const before = decisions[content];
+    // A fault is plain if neither the time nor a change can have had a part. That saves three runs of the scheduler.
+    const news = before !== undefined && untilMs < before.recheckMs ? all(before.atMs + 1) : [];
+    const isPlain = news.some(({ isFault }) => isFault) && !news.some(({ change }) => change);
+    const due = isPlain ? undefined : this.#dueAnyway(gap, before, decisions[content + 1]);
+    const isCleared = ({ change, atMs }: Cause): boolean =>
+      due !== undefined && change !== undefined && atMs > decisions[content]!.atMs;
     const since = (ms: number): Cause[] => all(ms).filter((each) => !isCleared(each));
     const settledMs = Math.max(decisions[content]?.atMs ?? untilMs, this.#lastOfOtherDc(untilMs));
     const fresh = decidedMs === undefined ? [] : since(settledMs + 1);

@@ -43,6 +43,8 @@ interface Replayed {
   items: TransitionItem[];
   /** Resources that it stops, moves or demotes. */
   disturbed: string[];
+  /** From when on the time alone can lead to another decision. */
+  recheckMs: number;
   /** Resources that it finds active on several nodes. */
   twice: { resource: string; nodes: string[] }[];
   /** By the node that it fences for one. */
@@ -169,6 +171,7 @@ function replay(input: Saved, byFirstRelease: boolean): Replayed {
     summary: summaryOf(working),
     items: transitionItems(working),
     disturbed,
+    recheckMs: working.recheckBy * 1000 || Infinity,
     twice: doubleRuns(working).map(({ resource, nodes }) => ({ resource: idOf(resource), nodes })),
     lostTickets: new Map(
       working.actions.flatMap(({ node, reason }) =>

@@ -5,6 +5,7 @@ export { downtimeText, incidentsOf, withSentences } from "./incidents.ts";
 export { linesOf } from "./log-lines.ts";
 export { absencesSince } from "./outages.ts";
 export { settingsOf } from "./settings.ts";
+export { isOfEngine } from "./stored-times.ts";
 export { eventLines, outageLines, stamp } from "./text.ts";
 export { timelineOf } from "./timeline.ts";
 export type * from "./types.ts";

@@ -13,7 +13,7 @@ import { LARGEST_STORE_BYTES } from "../../host/daemon/mod.ts";
 import { bzip2CopyOf } from "../../host/engine/mod.ts";
 import { decompressed, readRegular } from "../../host/files/mod.ts";
 import { localOffset, Paths, readDefaults, rootPrefix, underRoot } from "../../host/os/mod.ts";
-import type { NodeClock, Saved } from "../../timeline/mod.ts";
+import { isOfEngine, type NodeClock, type Saved } from "../../timeline/mod.ts";
 import { logFile } from "../daemon/mod.ts";
 import type { Part } from "./file.ts";
 import { adoptZoneOfLog } from "./log-zone.ts";
@@ -23,6 +23,7 @@ import { logLines, namesIn } from "./logs.ts";
 const ZONE_STEP_S = 1800;
 const DAY_S = 86_400;
 const ZONE_DAYS = 400;
+const FIRST_LOG_BYTES = 512 * 1024;
 
 /** The documents from that time on, and the last one before it. */
 export function fromTime(all: Saved[], sinceMs: number): Saved[] {
@@ -46,6 +47,19 @@ export async function collectPart(sinceMs: number, logBytes?: number): Promise<O
     clock: clockAt(Date.now()),
     leftOut,
   };
+}
+
+/** The same with only the end of each log: more is read only while that does not reach back far enough. */
+export async function collectBackTo(
+  sinceMs: number,
+  mostBytes: number = LARGEST_STORE_BYTES,
+): Promise<Omit<Part, "node">> {
+  for (let bytes = FIRST_LOG_BYTES; ; bytes *= 4) {
+    const part = await collectPart(0, bytes);
+    const mayBeCut = JSON.stringify([part.log, part.events]).length > bytes / 2;
+    const firstMs = part.events?.find(isOfEngine)?.atMs ?? Infinity;
+    if (firstMs < sinceMs || !mayBeCut || bytes >= mostBytes) return part;
+  }
 }
 
 /** Events take about twice the room of their lines in the log. */

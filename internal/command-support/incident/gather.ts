@@ -6,14 +6,16 @@ import { callEngine } from "../../host/clients/mod.ts";
 import { explainFailure, type NodeAccess } from "../../pcs/mod.ts";
 import { linesOf, type Saved } from "../../timeline/mod.ts";
 import { type Element, parseXml } from "../../xml/mod.ts";
-import { collectPart, configuredNodes, fromTime } from "./collect.ts";
+import { collectBackTo, collectPart, configuredNodes, fromTime } from "./collect.ts";
 import type { Missing, Part } from "./file.ts";
-import { packPart } from "./pack.ts";
+import { packPart, ROOM } from "./pack.ts";
 import { partFrom } from "./save.ts";
 
 /** How long another node may take to pack its part. */
 const PEER_MS = 60_000;
 const ENGINE_MS = 10_000;
+/** Each input costs a run of the scheduler. Earlier outages are told from the events, as on a node that was not the DC. */
+const REPLAYED = { bytes: 1024 * 1024, least: 15, most: 60 };
 
 /** The time whose documents are wanted. */
 export interface Period {
@@ -23,9 +25,26 @@ export interface Period {
 
 /** With `sinceMs`, of the documents before that time only the last; none after `untilMs`. */
 export async function ownPart(name?: string, sinceMs = 0, untilMs = Infinity): Promise<Part> {
-  const part = await collectPart(0);
+  return packed(await collectPart(0), name, { fromMs: sinceMs, toMs: untilMs });
+}
+
+/** For a report that somebody waits for: its cost does not grow with what the node has stored. */
+export async function recentPart(sinceMs: number): Promise<Part> {
+  const part = await collectBackTo(sinceMs);
+  // An input is about three times as large as the configuration.
+  const fitting = Math.floor(REPLAYED.bytes / (3 * (part.cib?.length ?? 1)));
+  const inputs = Math.min(REPLAYED.most, Math.max(REPLAYED.least, fitting));
+  return packed(part, undefined, { fromMs: sinceMs, toMs: Infinity }, inputs);
+}
+
+async function packed(
+  part: Omit<Part, "node">,
+  name: string | undefined,
+  { fromMs, toMs }: Period,
+  inputs = ROOM.inputs.files,
+): Promise<Part> {
   const inPeriod = (all: Saved[]): Saved[] =>
-    fromTime(all, sinceMs).filter(({ savedMs }) => savedMs <= untilMs);
+    fromTime(all, fromMs).filter(({ savedMs }) => savedMs <= toMs);
   const history = inPeriod(part.history);
   const raw = {
     ...part,
@@ -33,7 +52,10 @@ export async function ownPart(name?: string, sinceMs = 0, untilMs = Infinity): P
     history,
     inputs: inPeriod(part.inputs),
   };
-  return packPart(raw, { others: part.history.filter((saved) => !history.includes(saved)) });
+  return packPart(raw, {
+    room: { ...ROOM, inputs: { ...ROOM.inputs, files: inputs } },
+    others: part.history.filter((saved) => !history.includes(saved)),
+  });
 }
 
 /** Null when no engine answers here. */

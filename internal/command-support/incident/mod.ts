@@ -9,7 +9,15 @@ export {
   partJson,
   readIncident,
 } from "./file.ts";
-export { allParts, engineName, nodeNamedBy, ownPart, type Period, peerPart } from "./gather.ts";
+export {
+  allParts,
+  engineName,
+  nodeNamedBy,
+  ownPart,
+  type Period,
+  peerPart,
+  recentPart,
+} from "./gather.ts";
 export { packPart } from "./pack.ts";
 export { readIncidents, readLogs } from "./recent.ts";
 export { partsOf } from "./sandbox.ts";

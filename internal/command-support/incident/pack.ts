@@ -14,7 +14,7 @@ interface Room {
 type Clean = (saved: Omit<Saved, "file">) => Promise<{ xml: string; variants: Variants } | null>;
 
 /** An incident is about the last hours, and is saved on a node that has other things to do. */
-const ROOM: Record<"inputs" | "history", Room> = {
+export const ROOM: Record<"inputs" | "history", Room> = {
   inputs: { files: 200, bytes: 64 * 1024 * 1024 },
   history: { files: 100, bytes: 16 * 1024 * 1024 },
 };

@@ -7,11 +7,10 @@ import {
   incidentsOf,
   withSentences,
 } from "../../timeline/mod.ts";
-import { collectPart } from "./collect.ts";
+import { collectBackTo, fromTime } from "./collect.ts";
 import { IncidentError, type Part } from "./file.ts";
 
-/** The end of each log is read, and more only if that does not reach back far enough. */
-const LOG_BYTES = { first: 512 * 1024, most: 2 * 1024 * 1024 };
+const MOST_LOG_BYTES = 2 * 1024 * 1024;
 
 interface Logged {
   part: Part;
@@ -21,16 +20,14 @@ interface Logged {
 /** Null if the engine has recorded nothing, or the caller may not read that. */
 export async function readLogs(node: string, sinceMs: number): Promise<Logged | null> {
   try {
-    for (let bytes = LOG_BYTES.first; ; bytes *= 4) {
-      const part = { ...(await collectPart(sinceMs, bytes)), node, inputs: [] };
-      const facts = factsOf([{ ...part, history: [] }], Date.now());
-      const first = facts.lines.find(
-        ({ ofRing, event }) => !ofRing && event?.kind !== "file-changed",
-      );
-      if (first === undefined) return null;
-      const mayBeCut = JSON.stringify([part.log, part.events]).length > bytes / 2;
-      if (first.atMs < sinceMs || !mayBeCut || bytes >= LOG_BYTES.most) return { part, facts };
-    }
+    const part = { ...(await collectBackTo(sinceMs, MOST_LOG_BYTES)), node, inputs: [] };
+    const facts = factsOf([{ ...part, history: [] }], Date.now());
+    const hasRecords = facts.lines.some(
+      ({ ofRing, event }) => !ofRing && event?.kind !== "file-changed",
+    );
+    return hasRecords
+      ? { part: { ...part, history: fromTime(part.history, sinceMs) }, facts }
+      : null;
   } catch (error) {
     if (error instanceof IncidentError) return null;
     throw error;
