@@ -8,7 +8,8 @@ process.env["LAB_ID"] ??= "mustertest";
 process.env["LAB_QUIET"] = "1";
 /** The lab's cached roots, its running labs and our kept results. */
 export const LAB_DIR = process.env["LAB_DIR"] ?? "/var/tmp/ha-lab";
-const state = join(LAB_DIR, "run", process.env["LAB_ID"]);
+/** The folder of this lab while it is up. */
+export const STATE = join(LAB_DIR, "run", process.env["LAB_ID"]);
 
 /** Why no machine can be had here; null when it can. */
 export function unusable(): string | null {
@@ -44,6 +45,17 @@ export function lab(...words: string[]): Ran {
   return { ok: child.exitCode === 0, out: `${child.stdout}${child.stderr}` };
 }
 
+/** The same beside other work, for at most half an hour. */
+export async function labAsync(...words: string[]): Promise<Ran> {
+  const child = Bun.spawn([LAB, ...words], {
+    env: process.env,
+    stdio: ["ignore", "pipe", "pipe"],
+    timeout: 1_800_000,
+  });
+  const out = await Promise.all([child.stdout.text(), child.stderr.text()]);
+  return { ok: (await child.exited) === 0, out: out.join("") };
+}
+
 /** A shell line on a node. */
 export function on(node: string, line: string): Ran {
   return lab("exec", node, line);
@@ -58,13 +70,13 @@ export function must(node: string, line: string): string {
 
 /** Writes an executable file, an agent for example, on each of the nodes. */
 export function install(nodes: readonly string[], path: string, text: string): void {
-  writeFileSync(join(state, "fence/handed"), text);
+  writeFileSync(join(STATE, "fence/handed"), text);
   for (const node of nodes) must(node, `install -D -m 755 /lab/handed ${path}`);
 }
 
 /** The number of a node's first process. */
 export function leaderOf(node: string): string {
-  return String(Number(readFileSync(join(state, node, "leader"), "utf8")));
+  return String(Number(readFileSync(join(STATE, node, "leader"), "utf8")));
 }
 
 /**
@@ -100,7 +112,7 @@ export function keepLogs(name: string): string {
   const folder = join(LAB_DIR, "failed", name);
   const copy =
     'mkdir -p "$1" && cd "$0" && cp -a --parents fence.log node*/root/var/log/[cp]* "$1"';
-  Bun.spawnSync(["sh", "-c", copy, state, folder]);
+  Bun.spawnSync(["sh", "-c", copy, STATE, folder]);
   return folder;
 }
 
@@ -125,7 +137,7 @@ export async function until(
  * rebooted by "off" and then "on", which count as one reboot.
  */
 export function fencings(): string[] {
-  const log = join(state, "fence.log");
+  const log = join(STATE, "fence.log");
   const lines = existsSync(log) ? readFileSync(log, "utf8").split("\n") : [];
   const orders = lines
     .map((line) => line.split(" ").slice(1))
@@ -147,7 +159,7 @@ export class Probe {
 
   /** Asks already: the first answers came, or there are none to be had. */
   static async start(address: string): Promise<Probe> {
-    const answers = join(state, "probe");
+    const answers = join(STATE, "probe");
     await Bun.write(answers, "");
     const probe = new Probe(address, answers);
     for (let i = 0; i < 100 && Bun.file(answers).size < 100; i++) await Bun.sleep(100);
@@ -196,7 +208,7 @@ while True:
 
 /** Starts the witness where it does not run (any more). */
 export function witness(nodes: readonly string[], addresses: readonly string[]): void {
-  const script = join(state, "fence/witness.py");
+  const script = join(STATE, "fence/witness.py");
   if (!existsSync(script)) writeFileSync(script, WITNESS);
   const line =
     "kill -0 $(cat /run/witness.pid 2>/dev/null) 2>/dev/null || { setsid python3 /lab/witness.py " +
@@ -204,11 +216,20 @@ export function witness(nodes: readonly string[], addresses: readonly string[]):
   for (const node of nodes) on(node, line);
 }
 
+/** The same as a unit, which also runs after each boot. */
+export function witnessAtBoot(node: string, addresses: readonly string[]): void {
+  writeFileSync(join(STATE, "fence/witness.py"), WITNESS);
+  const start = `ExecStart=python3 /lab/witness.py /lab/seen.${node} ${addresses.join(" ")}`;
+  const unit = `[Unit]\nBefore=pacemaker.service\n[Service]\n${start}\n[Install]\nWantedBy=multi-user.target\n`;
+  install([node], "/etc/systemd/system/witness.service", unit);
+  must(node, "chmod 644 /etc/systemd/system/witness.service; systemctl enable --now witness");
+}
+
 /** Addresses that two nodes had within the same tenth of a second, since the last call. */
 export function seenTwice(nodes: readonly string[]): string[] {
   const holders = new Map<string, Set<string>>();
   for (const node of nodes) {
-    const file = join(state, "fence", `seen.${node}`);
+    const file = join(STATE, "fence", `seen.${node}`);
     if (!existsSync(file)) continue;
     for (const line of readFileSync(file, "utf8").split("\n")) {
       const [address, time] = line.split(" ");

@@ -6,6 +6,7 @@ import { LAB_DIR } from "../lab/machines.ts";
 
 /** The commit of each release, the last one first. All that they stored must open in this version. */
 export const RELEASES = new Map([
+  ["0.4.0", "16af2b6c"],
   ["0.3.0", "6d14b8a6"],
   ["0.2.0", "ca55268a"],
   ["0.1.0", "ece788b"],

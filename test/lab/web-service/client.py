@@ -1,4 +1,4 @@
-"""client.py ADDRESS PORT FILE: asks http://ADDRESS:PORT/ twenty times a second, for at most two hours. Writes the time of each answer "200" to FILE."""
+"""client.py ADDRESS PORT FILE: asks http://ADDRESS:PORT/ twenty times a second, for at most four hours. Writes the time of each answer "200" to FILE."""
 import asyncio, sys, time
 
 async def ask(out):
@@ -17,7 +17,7 @@ async def ask(out):
 async def main():
     out = open(sys.argv[3], "a")
     async with asyncio.TaskGroup() as group:
-        for _ in range(144000):
+        for _ in range(288000):
             group.create_task(ask(out))
             await asyncio.sleep(0.05)
 

@@ -69,22 +69,26 @@ export class Client implements Disposable {
     ]);
   }
 
-  /** The times between answers from then on, in seconds. */
-  #gaps(sinceS: number): number[] {
+  /** The times between answers from then on. */
+  #spans(sinceS: number): { fromS: number; toS: number }[] {
     const answers = readFileSync(this.#file, "utf8")
       .split("\n")
       .map(Number)
       .filter((atS) => atS > sinceS);
-    return [...answers, nowS()].map((atS, i) => atS - (answers[i - 1] ?? sinceS));
+    return [...answers, nowS()].map((toS, i) => ({ fromS: answers[i - 1] ?? sinceS, toS }));
+  }
+
+  outages(sinceS: number): { fromS: number; toS: number }[] {
+    return this.#spans(sinceS).filter(({ fromS, toS }) => toS - fromS > GAP_S);
   }
 
   longestOutage(sinceS: number): number {
-    return Math.max(...this.#gaps(sinceS));
+    return this.#spans(sinceS).reduce((most, { fromS, toS }) => Math.max(most, toS - fromS), 0);
   }
 
   /** All outages together. */
   secondsDown(sinceS: number): number {
-    return this.#gaps(sinceS).reduce((sum, gap) => sum + (gap > GAP_S ? gap : 0), 0);
+    return this.outages(sinceS).reduce((sum, { fromS, toS }) => sum + toS - fromS, 0);
   }
 
   /** Until it has had answers for this long without a break. */
