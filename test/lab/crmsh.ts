@@ -1,6 +1,6 @@
 /**
  * A session of crmsh on two machines, from `crm cluster init` on. Each stack's transcript is kept;
- * `--table` lists the commands whose success or errors differ.
+ * `--table` lists the commands whose success or errors differ, and fails if one works only with the originals.
  * Usage: [LAB_DEB="MUSTER.deb NAME.deb …"] bun test/lab/crmsh.ts local|reference [PATTERN] | --table
  * With PATTERN, only the first two commands and those that match it run. NODES="node3 node4" uses these
  * machines of a lab that is up and has crmsh, so that both stacks can run at once.
@@ -89,5 +89,6 @@ if (stack === "--table") {
     rows.filter(([, a, b]) => a !== b || a !== "exit 0"),
   );
   console.log(`${rows.filter(([, a, b]) => a === b).length} of ${rows.length} end alike`);
+  if (rows.some(([, a, b]) => b === "exit 0" && a !== b)) process.exitCode = 1;
 } else if (unusable() !== null) console.log(`SKIPPED: ${unusable()}`);
 else await (process.env["NODES"] === undefined ? playInOwnLab : play)(stack, pattern);

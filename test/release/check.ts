@@ -1,5 +1,6 @@
 /**
- * `npm run release-check [STEP…]` runs on one commit all that a release needs, and prints a table.
+ * `npm run release-check -- [--all | STEP…]` runs on one commit all that a release needs, and prints a table.
+ * `--all` adds the slow checks on machines, which can also be named.
  * A second run repeats only the steps that have not passed on that commit.
  */
 import { join } from "node:path";
@@ -7,10 +8,13 @@ import { $ } from "bun";
 import { choose } from "../lab/checks.ts";
 import { LAB_DIR } from "../lab/machines.ts";
 import { endSteps, runStep } from "./run-steps.ts";
+import { SLOW_ROUNDS } from "./slow-steps.ts";
 import { BUILD, QUEUES, type Step } from "./steps.ts";
 
 process.chdir(join(import.meta.dir, "../.."));
-const chosen = choose([BUILD, ...QUEUES.flat()], process.argv.slice(2));
+const names = process.argv.slice(2).filter((word) => word !== "--all");
+const rounds = process.argv.length > 2 ? [QUEUES, ...SLOW_ROUNDS] : [QUEUES];
+const chosen = choose([BUILD, ...rounds.flat(2)], names);
 const state = async (): Promise<string> =>
   (await $`git rev-parse HEAD; git status --porcelain`.text()).trim();
 const commit = await state();
@@ -45,10 +49,10 @@ for (const missing of new Set(
 await $`npm run --silent build`.quiet();
 console.log(`| step | on ${commit.slice(0, 8)} |\n|---|---|`);
 await runInTurn([BUILD]);
-if (!process.exitCode)
+for (const queues of process.exitCode ? [] : rounds)
   await Promise.all(
-    QUEUES.map((queue) => runInTurn(queue.filter((step) => chosen.includes(step)))),
+    queues.map((queue) => runInTurn(queue.filter((step) => chosen.includes(step)))),
   );
-const what = process.argv.length > 2 ? "This part of the release check" : "The release check";
+const what = names.length > 0 ? "This part of the release check" : "The release check";
 const minutes = Math.ceil(performance.now() / 60_000);
 console.log(`\n${what} has ${process.exitCode ? "FAILED" : "passed"} after ${minutes} min.`);

@@ -4,7 +4,7 @@ import { unusable } from "../lab/machines.ts";
 import { RELEASES } from "../upgrade/packages.ts";
 
 /** Gives null, or says what is missing. */
-type Need = () => string | null;
+export type Need = () => string | null;
 
 export interface Step {
   name: string;
@@ -23,7 +23,7 @@ const shared: Need = () =>
     : "MUSTER_SHARED must name the folder with the recordings of the originals";
 const clusterUser: Need = () =>
   Bun.spawnSync(["getent", "passwd", "hacluster"]).success ? null : "the user hacluster must exist";
-const programs = (...names: string[]): Need[] =>
+export const programs = (...names: string[]): Need[] =>
   names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
 const libraries = (...names: string[]): Need[] =>
   names.map(
@@ -40,12 +40,12 @@ const FIRST_SEED = "$((16#$(git rev-parse HEAD | cut -c1-7)))";
 const released = (version: string): string =>
   `$(dirname "$(bun -e 'console.log(await require("./test/upgrade/packages.ts").releasedPackage("${version}"))')")/..`;
 const VERSIONS = [...RELEASES.keys()];
-const LAST_RELEASE = released(VERSIONS[0]!);
-const ORIGINALS_ROOT = `$(test/lab/machines/lab rootfs originals ${ORIGINALS})`;
+export const LAST_RELEASE = released(VERSIONS[0]!);
+export const ORIGINALS_ROOT = `$(test/lab/machines/lab rootfs originals ${ORIGINALS})`;
 /** The packages have their own folder, because `npm test` builds dist again while the machines run. */
-const PACKAGED = '"$STEP_FOLDER"/dist';
+export const PACKAGED = '"$STEP_FOLDER"/dist';
 /** Without compression, because the machines install it many times. */
-const PACKAGE = '"$STEP_FOLDER"/muster.deb';
+export const PACKAGE = '"$STEP_FOLDER"/muster.deb';
 
 /** Comes before all other steps, so that no two of them build the same thing at once. */
 export const BUILD: Step = {
@@ -115,12 +115,12 @@ const COMPUTED: Step[] = [
   { name: "planted-bugs", command: "nice -n 19 bun test/sim/bugs.ts" },
 ];
 
-const inLab = (name: string, words: string): Step => ({
+export const inLab = (name: string, words: string): Step => ({
   name,
   command: `LAB_DEB=${PACKAGE} npm run --silent lab -- ${words}`,
   needs: [unusable],
 });
-const onPlatform = (name: string, words = "", ...needs: Need[]): Step => ({
+export const onPlatform = (name: string, words = "", ...needs: Need[]): Step => ({
   name,
   command: `MUSTER_DIST=${PACKAGED} test/lab/platforms/${name} ${words}`,
   needs: [unusable, ...needs],

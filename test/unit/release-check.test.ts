@@ -1,7 +1,9 @@
 import { afterAll, expect, test } from "bun:test";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { runStep } from "../release/run-steps.ts";
+import { SLOW_ROUNDS } from "../release/slow-steps.ts";
+import { QUEUES } from "../release/steps.ts";
 
 const folder = mkdtempSync(`${tmpdir()}/muster-test-`);
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -32,4 +34,30 @@ test("a step without its outside data is reported as not run, and runs once they
     result: "NOT RUN (optional): no data",
   });
   expect((await runStep({ ...step, outsideData: () => null }, folder)).passed).toBe(false);
+});
+
+const steps = [QUEUES, ...SLOW_ROUNDS].flat(2);
+
+test("every program of the lab is in the table of its README, and is a step", () => {
+  const cwd = `${import.meta.dir}/../lab`;
+  const read = (path: string): string => readFileSync(`${cwd}/${path}`, "utf8");
+  const listed = [...read("README.md").matchAll(/^\| (`[^A-Z].*?) \| /gm)].flatMap(([, cell]) =>
+    [...cell!.matchAll(/`([^` ]+)[^`]*`/g)].map(([, file]) => file!),
+  );
+  const files = [...new Bun.Glob("*.{ts,sh}").scanSync({ cwd })];
+  const parts = ["run.ts", "machines.sh", "ring-order.ts"];
+  const isProgram = (file: string): boolean =>
+    !parts.includes(file) && !/^export /m.test(file.endsWith(".sh") ? "" : read(file));
+  expect(files.filter((file) => isProgram(file) && !listed.includes(file))).toEqual([]);
+  const commands = steps.map(({ command }) => `${command} `).join("");
+  const isStep = (file: string): boolean =>
+    commands.includes(`test/lab/${file} `) ||
+    commands.includes(`lab -- ${file.replace(/^\.\.\/\w+\/|\.(ts|sh)$/g, "")} `);
+  expect(listed.filter((file) => !isStep(file))).toEqual([]);
+});
+
+test("the steps have names of their own, and bash can read their commands", () => {
+  expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length);
+  const script = steps.map(({ command }) => command).join("\n");
+  expect(Bun.spawnSync(["bash", "-nc", script]).stderr.toString()).toBe("");
 });

@@ -1,12 +1,12 @@
 /**
  * How regularly the SBD watcher feeds a FIFO while it reads three loop devices, and what that costs.
  * Run it while the machine is busy. Needs root; the namespaces keep the watcher off this machine's files.
- * Usage: unshare --mount --pid --fork --mount-proc bun test/lab/sbd-feeding.ts dist/muster [SECONDS]
+ * Usage: unshare --mount --pid --fork --mount-proc bun test/bench/sbd-feeding.ts dist/muster [SECONDS]
  */
 import { openSync, readFileSync, readSync } from "node:fs";
 import { loadavg } from "node:os";
 import { $ } from "bun";
-import { ensure } from "./checks.ts";
+import { ensure } from "../lab/checks.ts";
 
 const [muster = "", seconds = "600"] = process.argv.slice(2);
 const FIFO = "/run/watchdog";

@@ -1,0 +1,128 @@
+/** What `release-check -- --all` adds: every other program of the lab. It takes most of a day. */
+import { existsSync } from "node:fs";
+import {
+  inLab,
+  LAST_RELEASE,
+  type Need,
+  ORIGINALS_ROOT,
+  onPlatform,
+  PACKAGE,
+  PACKAGED,
+  programs,
+  type Step,
+} from "./steps.ts";
+
+const LAST_DEB = `$(echo ${LAST_RELEASE}/packages/muster_*_$(dpkg --print-architecture).deb)`;
+/** With the packages that have the originals' names. */
+const ALL_DEBS = `$(echo ${PACKAGED}/packages/muster_*.deb; ls ${PACKAGED}/packages/*.deb | grep -v /muster_)`;
+
+/** The same step with more variables. */
+const given = (variables: string, step: Step): Step => ({
+  ...step,
+  command: `export ${variables}; ${step.command}`,
+});
+/** The same step, which is not run unless each variable names a file or folder. */
+function fromOutside(step: Step, ...variables: string[]): Step {
+  const outsideData: Need = () => {
+    const missing = variables.filter((name) => !existsSync(process.env[name] ?? ""));
+    return missing.length === 0 ? null : `set ${missing.join(" and ")}; see test/lab/README.md`;
+  };
+  return { ...step, outsideData };
+}
+const ours = (name: string): Step => inLab(name, `${name} local`);
+const byItself = (name: string, command: string): Step => ({ ...inLab(name, ""), command });
+const emulated = (program: string): Step =>
+  fromOutside(inLab(program.replace("/", "-"), program), "KERNEL_DEB");
+
+const JOURNEYS = ["three", "pair"].flatMap((shape) => [
+  inLab(`journey-${shape}`, `journey ${shape}`),
+  inLab(`journey-${shape}-upgraded`, `journey ${shape} --from 0.4.0`),
+  ...[1, 2, 3].map((seed) => inLab(`journey-${shape}-${seed}`, `journey ${shape} --seed ${seed}`)),
+]);
+
+const OF_CLUSTERS: Step[] = [
+  inLab("pager-faults", "pager faults"),
+  inLab("pager-routine", "pager routine 60"),
+  inLab("first-cluster", "cluster"),
+  inLab("all-health", "health local"),
+  given(`EARLIER_DEB=${LAST_DEB}`, inLab("watchdog-upgrade", "watchdog-life local upgrade")),
+  ...["database", "pair", "faults", "restore", "guards"].map((part) =>
+    inLab(`rolling-${part}`, `rolling ${part}`),
+  ),
+  ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
+  inLab("check", "check local mistakes failures pair guides size"),
+  ...["sbd", "quorum-device", "sites", "moments", "commands", "edges", "signals"].map(ours),
+  ...["rights", "pcsd", "outages", "scenarios", "ring-changes", "real-services"].map(ours),
+  given(`MUSTER_DEB=${PACKAGE}`, inLab("sbd-takeover", "sbd reference")),
+  fromOutside(ours("web"), "MUSTER_EXPORTER"),
+];
+
+const OF_OTHER_NODES: Step[] = [
+  // The run with the originals records what their tools print.
+  inLab("remotes-of-originals", "remotes reference tools"),
+  ...["remotes", "many-remotes", "remote-watchdog"].map(ours),
+  inLab("bundles", "bundles containers"),
+  given("ENGINE=docker", inLab("bundles-docker", "bundles docker")),
+  inLab("guests", "guests hypervisor"),
+  byItself(
+    "remote-upgrade",
+    `LAB_DEB=${LAST_DEB} NEW_DEB=${PACKAGE} npm run --silent lab -- remote-upgrade local`,
+  ),
+];
+
+const BESIDE_ORIGINALS: Step[] = [
+  inLab("agents", "agents reference"),
+  ...["ring", "ring-live"].map((name) => given(`MUSTER_BIN=${PACKAGED}/muster`, inLab(name, name))),
+  ...["tools", "order", "lifetime"].map((name) =>
+    given(`MUSTER_DEBIAN_ROOT=${ORIGINALS_ROOT}`, inLab(`libraries-${name}`, `libraries/${name}`)),
+  ),
+  byItself(
+    "crmsh",
+    `env -u LAB_DEB bun test/lab/crmsh.ts reference
+    LAB_DEB=${ALL_DEBS} bun test/lab/crmsh.ts local; bun test/lab/crmsh.ts --table`,
+  ),
+  fromOutside(
+    byItself(
+      "ansible-role",
+      `LAB_DEB=${ALL_DEBS} test/lab/ansible-role.sh local 3 "$ANSIBLE_ROLE" twice cluster_basic@all`,
+    ),
+    "ANSIBLE_ROLE",
+  ),
+];
+
+const OF_PACKAGES: Step[] = [
+  byItself("install", `test/lab/install.sh ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
+  byItself("lint", `bun test/lab/lint.ts ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
+  inLab("bare", "bare"),
+  fromOutside(
+    {
+      name: "processors",
+      command:
+        'export MUSTER_DIST="$STEP_FOLDER"/both; packaging/build; bun test/lab/processors.ts',
+      needs: programs("qemu-x86_64-static", "qemu-aarch64-static"),
+    },
+    "MUSTER_SHARED",
+  ),
+];
+
+/** These judge times, keep the cores busy or run several labs, so nothing runs beside them. */
+const ALONE: Step[] = [
+  inLab("pager-busy", "pager routine 60 --busy"),
+  ...["two-nodes", "load", "hammer"].map(ours),
+  given(`MUSTER_BIN=${PACKAGED}/muster`, inLab("starved", "starved")),
+  ...["softdog", "sbd-watchdog", "bonds", "file-server", "libraries/gfs2"].map(emulated),
+  fromOutside(
+    onPlatform("selinux", '"$SELINUX_POLICY" "$SELINUX_KERNEL_DEB"'),
+    "SELINUX_POLICY",
+    "SELINUX_KERNEL_DEB",
+  ),
+];
+
+/** Each round has queues that run beside each other. */
+export const SLOW_ROUNDS: Step[][][] = [
+  [
+    [...JOURNEYS, ...OF_PACKAGES],
+    [...OF_CLUSTERS, ...OF_OTHER_NODES, ...BESIDE_ORIGINALS],
+  ],
+  [ALONE],
+];
