@@ -89,17 +89,12 @@ test("the guides that run in a sandbox", async () => {
     sections: /^(Start a cluster|Break it)/,
     rules: {
       "muster sandbox up": { before() {}, add: `--net ${cluster.net}` },
-      "muster sandbox exec node1 -- crm_mon": {
-        async instead() {
-          const history = (): string => must(sandbox, "pcs stonith history");
-          await until("node2 is fenced", 60_000, () => history().includes("successful"));
-          await allOnline();
-        },
-      },
+      "muster sandbox exec node1 -- muster status": { codes: [0, 1] },
     },
   });
+  await allOnline();
+  must(sandbox, "pcs resource defaults update resource-stickiness=100");
   const guides: [string, Parameters<typeof follow>[2]][] = [
-    ["install", { sections: /^5\./ }],
     ["dry-run", {}],
     [
       "operate",
@@ -223,13 +218,13 @@ test("the database guide, simulated", async () => {
 
 test("the OpenStack guide, simulated", async () => {
   const place = simulation("openstack");
+  must(place, 'pcs stonith create fence fence_sandbox pcmk_host_list="node1 node2 node3"');
   const faults = await follow("openstack", place, {
     sections: /^[2-4]\./,
     rules: {
       read: { skip: "the variables are set" },
-      export: { skip: "the variables are set" },
       "muster apply": { add: "--yes --force" },
-      "pcs status": { before: () => promote(place, "galera", [100, 100, 100]) },
+      "pcs node standby": { before: () => promote(place, "galera", [100, 100, 100]) },
     },
   });
   expect(faults.join("\n\n")).toBe("");

@@ -50,7 +50,7 @@ function answers(address: string): Promise<number> {
   return until(`${address} answers`, ask, 90, 1000);
 }
 
-/** What install.md and two-nodes.md have in common. The last node is the one that is fenced and crashed. */
+/** What the guides for a first cluster have in common. The last node is the one that is fenced and crashed. */
 function firstCluster(nodes: string[]): Record<string, Rule> {
   install(nodes, "/usr/sbin/sendmail", "#!/bin/sh\ncat >>/tmp/mail\n");
   // Both guides wait for the fenced node, and go on with different commands.
@@ -78,15 +78,28 @@ function firstCluster(nodes: string[]): Record<string, Rule> {
 
 async function installGuide(): Promise<string[]> {
   const withoutService = "sed -i '/^listen/,$d' /etc/haproxy/haproxy.cfg";
-  const faults = await read("install", machines(), {
-    // init.ts takes the short way.
-    sections: /^\d/,
-    rules: {
-      ...firstCluster(THREE),
-      npm: INSTALLED,
-      printf: { nodes: THREE, before: () => THREE.map((node) => must(node, withoutService)) },
-    },
-  });
+  const all = firstCluster(THREE);
+  const rules = (...starts: string[]): Record<string, Rule> =>
+    Object.fromEntries(starts.map((start) => [start, all[start]!]));
+  // init.ts and journey.ts type the commands of steps 3 and 6.
+  const faults = [
+    ...(await read("install", machines(), {
+      sections: /^[15]\./,
+      rules: {
+        ...rules("apt", "passwd", "systemctl enable"),
+        npm: INSTALLED,
+        printf: { nodes: THREE, before: () => THREE.map((node) => must(node, withoutService)) },
+        "systemctl disable": { nodes: THREE },
+      },
+    })),
+    ...(await read("with-pcs", machines(), {
+      rules: rules("pcs host auth", "pcs resource defaults"),
+    })),
+    ...(await read("install", machines(["website", "web"]), {
+      sections: /^[78]\./,
+      rules: { ...rules("pcs resource move", "echo c"), "muster status": { codes: [0, 1] } },
+    })),
+  ];
   await online(THREE);
   return faults;
 }

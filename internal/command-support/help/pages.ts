@@ -54,6 +54,7 @@ import troubleshooting from "../../../packaging/docs/troubleshooting.md" with { 
 import twoNodes from "../../../packaging/docs/two-nodes.md" with { type: "text" };
 import upgrade from "../../../packaging/docs/upgrade.md" with { type: "text" };
 import upgradeEarlier from "../../../packaging/docs/upgrade-earlier.md" with { type: "text" };
+import withPcs from "../../../packaging/docs/with-pcs.md" with { type: "text" };
 
 /** The guides by topic, in the order in which a newcomer needs them. */
 export const GUIDES: Record<string, string> = {
@@ -89,6 +90,7 @@ export const REFERENCE: Record<string, string> = {
   "known-limits": knownLimits,
   measurements,
   commands,
+  "with-pcs": withPcs,
   "cluster-options": clusterOptions,
   "config-format": configFormat,
   checks,

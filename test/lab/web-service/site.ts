@@ -22,7 +22,7 @@ export function rootWithKeepalived(): string {
   return ROOT;
 }
 
-/** The short way of install.md. */
+/** As in install.md, with two networks and a fence device. */
 export function init(): void {
   everywhere("echo hacluster:lab | chpasswd; systemctl start pcsd");
   const nodes = NODES.map((node, at) => `${node}=10.77.0.1${at + 1},10.77.1.1${at + 1}`);

@@ -15,7 +15,7 @@ import { TIME } from "../../harness/paper-cluster.ts";
 const example = (name: string) =>
   readFileSync(join(import.meta.dir, `../../../packaging/docs/examples/${name}.yaml`), "utf8");
 
-/** Steps 5 and 7 of install.md. */
+/** The stickiness and the alert of install.md. */
 const INSTALL = `
 resource-defaults: {resource-stickiness: 100}
 alerts: {notify: {path: "muster:incidents"}}`;
