@@ -33,11 +33,11 @@ export function pageAbout(asked: string): string | undefined {
   return near.length === 1 ? PAGES[near[0]!] : undefined;
 }
 
-/** The entry of the known limits that has a number such as L2. */
+/** The known limit with a number such as L2. Each stands on the page of its feature. */
 function knownLimit(number: string): string | undefined {
-  return PAGES["known-limits"]!.split(/^(?=##+ )/m).find((entry) =>
-    entry.startsWith(`### ${number}. `),
-  );
+  return Object.values(PAGES)
+    .flatMap((page) => page.split(/^(?=##+ )/m))
+    .find((entry) => entry.startsWith(`### ${number}. `));
 }
 
 /** A link to another page becomes the command that prints it; a link within the page, its text. */

@@ -39,6 +39,7 @@ import packages from "../../../packaging/docs/packages.md" with { type: "text" }
 import pgsql from "../../../packaging/docs/pgsql.md" with { type: "text" };
 import platforms from "../../../packaging/docs/platforms.md" with { type: "text" };
 import quorumDevice from "../../../packaging/docs/quorum-device.md" with { type: "text" };
+import remoteLimits from "../../../packaging/docs/remote-limits.md" with { type: "text" };
 import remoteNodes from "../../../packaging/docs/remote-nodes.md" with { type: "text" };
 import remoteReference from "../../../packaging/docs/remote-reference.md" with { type: "text" };
 import reports from "../../../packaging/docs/reports.md" with { type: "text" };
@@ -101,6 +102,7 @@ export const REFERENCE: Record<string, string> = {
   "quorum-device": quorumDevice,
   sbd,
   "remote-reference": remoteReference,
+  "remote-limits": remoteLimits,
   machine,
   packages,
   platforms,

@@ -62,7 +62,10 @@ test("links to sections lead to a heading", () => {
 });
 
 test("each known limit has its own number, a setup, a trigger, an effect and a way to avoid it", () => {
-  const entries = read("packaging/docs/known-limits.md").split(/^### /m).slice(1);
+  const entries = Object.values(PAGES)
+    .flatMap((page) => page.split(/^##+ /m))
+    .filter((entry) => /^L\d/.test(entry));
+  expect(entries).not.toBeEmpty();
   const complete = /^L\d+\. .*\*\*Setup:.*\*\*Trigger(:.*\*\*Effect| and effect):.*\*\*Avoid:/s;
   expect(entries.filter((entry) => !complete.test(entry))).toEqual([]);
   const numbers = entries.map((entry) => entry.split(".")[0]);
