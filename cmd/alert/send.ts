@@ -55,7 +55,7 @@ export async function send(env: NodeJS.ProcessEnv): Promise<number> {
   const reasons = await reasonsToTell(changes.worse, overview, look);
   const report = kind && { ...reportOf(kind, overview, news, localOffset), reasons };
   const sent = report && (await deliver(report, address, look.options));
-  keepChecked(overview);
+  await keepChecked(overview);
   return end(sent, { memory, soon });
 }
 

@@ -3,7 +3,7 @@ import { BUILT_IN_ALERT } from "../../internal/node/mod.ts";
 
 const TIMEOUT_MS = 60_000;
 
-/** For users who may not run `muster check` themselves. They give it no input, and at most one such process runs. */
+/** Whoever asks for a check gives it no input, and at most one such process runs. */
 export function checkRefresher(agents: AgentHost): () => void {
   let isRunning = false;
   return () => {

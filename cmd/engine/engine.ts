@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, uptime } from "node:os";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
+import { storeCheck } from "../../internal/command-support/cluster/mod.ts";
 import {
   agentVariables,
   type Daemon,
@@ -48,6 +49,7 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
     saveCib: (stored) => cibDisk.run({ type: "cib", folder, cib: cibText(stored) }),
     probeDisk: () => cibDisk.run({ type: "probe", folder: underRoot(Paths.eventFolder) }),
     refreshCheck: checkRefresher(agents),
+    storeCheck,
     marker: { clear: () => disk.remove(marker) },
     journal,
     ready: () => {

@@ -37,8 +37,8 @@ const ANSWERS: {
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
   serviceOutput: async (request) =>
     (await import("../../internal/command-support/service-output/mod.ts")).ownOutput(request),
-  nodeReport: async ({ node, budgetMs }) =>
-    (await import("../../internal/command-support/check/mod.ts")).nodeReport(node, budgetMs),
+  nodeReport: async (request) =>
+    (await import("../../internal/command-support/check/mod.ts")).nodeReport(request),
   agentStates: async ({ agents }) =>
     (await import("../../internal/command-support/check/mod.ts")).agentStates(agents),
   refreshCheck: async () =>

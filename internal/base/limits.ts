@@ -215,6 +215,8 @@ export const Limits = {
   warmQueryBytes: 64 * 1024,
   /** The largest CIB for which the engine answers a tool's command line. With a larger one, the tool runs in its own process. */
   warmCibCharacters: 512 * 1024,
+  /** The largest result of `muster check` that is given to the other nodes. */
+  checkResultCharacters: 4 * 1024 * 1024,
   /**
    * Pause for a user's costly searches after one that used up its steps. It does not apply to root
    * and hacluster.

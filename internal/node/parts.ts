@@ -24,6 +24,7 @@ import { Membership } from "./membership.ts";
 import { NodeNames } from "./names.ts";
 import type { RemoteLinks } from "./remote/links.ts";
 import { SbdAttribute } from "./sbd-attribute.ts";
+import { SharedCheck } from "./shared-check.ts";
 import { StatusDates } from "./status-dates.ts";
 import { Requests } from "./tools/requests.ts";
 import { Searches } from "./tools/searches.ts";
@@ -63,6 +64,7 @@ export class Parts {
   readonly health = new HealthAdapter(this);
   readonly remotes: RemoteLinks;
   readonly alerts: Alerts;
+  readonly sharedCheck = new SharedCheck(this);
   readonly incidents = new IncidentAlerts(this);
   readonly watchdog: Watchdog | null;
   readonly lease = new Lease(this);

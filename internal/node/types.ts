@@ -128,6 +128,8 @@ export type NodeEffect =
   | { type: "health-watch"; id: number; watch: Watch | null }
   /** Repeat `muster check` in a process of its own, if that is due. Nothing waits for it. */
   | { type: "refresh-check" }
+  /** Keep the result of a check that ended `agoMs` ago, where the commands read it. */
+  | { type: "store-check"; result: string; agoMs: number }
   /** Connect to a remote node's daemon, with the cluster's key. */
   | { type: "remote-connect"; link: string; host: string; port: number }
   | { type: "remote-send"; link: string; payload: string }

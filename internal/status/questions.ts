@@ -244,7 +244,12 @@ export const ServiceOutput = z.object({
 export type ServiceOutput = z.infer<typeof ServiceOutput>;
 
 /** For `muster check`. `node` is the cluster's name for the node that is asked. */
-export const ReportRequest = z.object({ node: Id, budgetMs: z.number().min(0).max(600_000) });
+export const ReportRequest = z.object({
+  node: Id,
+  budgetMs: z.number().min(0).max(600_000),
+  /** Agents and fence devices that have answered well are not asked the same again. */
+  reuses: z.boolean().optional(),
+});
 
 /** An init script can be named by its path, which would tell of any file. */
 export const AgentsRequest = z.object({

@@ -19,6 +19,7 @@ export const REQUESTS = Object.entries({
   watch: { cib: true },
   info: {},
   refreshCheck: {},
+  shareCheck: { result: "{}" },
   attributeUpdate: {
     name: "a",
     value: "value+=1",

@@ -34,8 +34,8 @@ export async function collectMetrics(): Promise<string> {
   const successes: Sample[] = [];
   const durations: Sample[] = [];
   const health = readOverview().then(
-    (overview) => {
-      keepChecked(overview);
+    async (overview) => {
+      await keepChecked(overview);
       return healthMetrics(overview);
     },
     () => "",

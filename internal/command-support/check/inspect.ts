@@ -1,6 +1,5 @@
-/** One whole check: asks the nodes, runs the table, and saves the result for the page. */
+/** One whole check: asks the nodes, runs the table, and gives the result to all nodes. */
 
-import { fchownSync, readFileSync } from "node:fs";
 import { ok } from "../../base/mod.ts";
 import {
   assumptionsOf,
@@ -12,28 +11,26 @@ import {
   NO_MACHINE,
   runChecks,
   type SingleFailure,
-  Survey,
   sbdTimeoutsOf,
   TAKE_OVER_CHECKS,
   withSurvey,
   withTriedAdvice,
 } from "../../check/mod.ts";
-import { writeAtomic } from "../../host/files/mod.ts";
-import { clusterOwner, rootPrefix, underRoot } from "../../host/os/mod.ts";
+import { callEngine } from "../../host/clients/mod.ts";
 import { runOnCopy } from "../../pcs/mod.ts";
 import { type Finding, finding, isOfCheck, judge } from "../../status/mod.ts";
 import type { Site } from "../../work/mod.ts";
 import {
-  hasCurrentSurvey,
+  hasRecentAnswers,
   keysOf,
   look,
   mayCheck,
-  RESULT_FILE,
+  PATIENT,
   readOverview,
   readSaved,
   type Saved,
-  SURVEY_FILE,
   savedFindings,
+  storeCheck,
 } from "../cluster/mod.ts";
 import { CLOCK } from "../program/mod.ts";
 import { liveSource, type Source } from "./source.ts";
@@ -55,7 +52,7 @@ export interface Inspection {
 
 interface Wishes {
   timeoutMs?: number | undefined;
-  /** Whether the nodes' recent answers will do. */
+  /** Whether the recent good answers of agents and fence devices will do. */
   reuses?: boolean;
   /** Whether the commands of the findings are simulated, because they will be printed. */
   triesAdvice?: boolean;
@@ -68,12 +65,11 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
   const live = kind === "muster" ? overview : null;
   if (live !== null) configured.state.ring = live.ring;
   const saved = readSaved();
-  const earlier = live && wishes.reuses && hasCurrentSurvey(saved, live) ? savedSurvey() : null;
-  const askedMs = earlier ? saved!.askedMs : Date.now();
+  const reuses = wishes.reuses === true && hasRecentAnswers(saved);
+  const askedMs = reuses ? saved.askedMs : Date.now();
   const { timeoutMs = TIMEOUT_MS.base + TIMEOUT_MS.perResource * configured.services.length } =
     wishes;
-  const survey =
-    kind === "file" ? null : (earlier ?? (await surveyOf(source, configured, timeoutMs)));
+  const survey = kind === "file" ? null : await surveyOf(source, configured, timeoutMs, reuses);
   const cluster = survey === null ? configured : withSurvey(configured, survey);
   const lasting = [
     ...checkCluster(cluster),
@@ -83,16 +79,15 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
   if (live !== null && survey !== null) {
     const times = { askedMs, endedMs: Date.now(), tookMs: performance.now() - begun };
     const lacksAgent = judge(live, lasting).findings.some(({ kind }) => kind === "agent-missing");
-    save(
-      {
-        keys: keysOf(live),
-        ...times,
-        ...sbdTimeoutsOf(survey),
-        cibVersion: lacksAgent ? live.cibVersion : undefined,
-        findings: { lasting, ofFailures },
-      },
-      survey,
-    );
+    const result = JSON.stringify({
+      ...keysOf(live),
+      ...times,
+      ...sbdTimeoutsOf(survey),
+      cibVersion: lacksAgent ? live.cibVersion : undefined,
+      findings: { lasting, ofFailures },
+    } satisfies Saved);
+    storeCheck(result);
+    await callEngine("shareCheck", { result }, PATIENT);
   }
   const stopped = kind === "stopped" ? [finding("stopped", source.self, ["cluster", "start"])] : [];
   const state = { ...(live ?? cluster.state), acknowledged: [] };
@@ -134,7 +129,7 @@ export const LIVE_SITE: Site = {
   },
 };
 
-/** What `muster look recheck` does for the page. */
+/** What `muster look recheck` does for the status. */
 export async function recheck(): Promise<boolean> {
   const source = await liveSource();
   if (!source.ok || source.value.kind !== "muster") return false;
@@ -146,28 +141,4 @@ export async function recheck(): Promise<boolean> {
 function unsupported({ cib, confFile }: Source, { working }: Cluster): Finding[] {
   const facts = { ...NO_MACHINE, cib, corosyncConf: confFile, nowSeconds: working.nowSeconds };
   return runChecks(TAKE_OVER_CHECKS, facts).filter(({ kind }) => kind !== "sbd-disk");
-}
-
-function savedSurvey(): Survey | null {
-  try {
-    return Survey.parse(JSON.parse(readFileSync(underRoot(SURVEY_FILE), "utf8")));
-  } catch {
-    return null;
-  }
-}
-
-/** The group haclient may read the result, as it may read the scheduler's inputs. Commands show it only to those who may read the whole CIB. */
-function save(saved: Saved, survey: Survey): void {
-  try {
-    writeAtomic(underRoot(SURVEY_FILE), JSON.stringify(survey));
-    writeAtomic(underRoot(RESULT_FILE), JSON.stringify(saved), 0o640, shareWithGroup);
-  } catch {
-    // With a full /run, the page says that the cluster has not been checked.
-  }
-}
-
-/** Root stays the owner, because it follows the advice in this file. */
-function shareWithGroup(fd: number): void {
-  const group = process.getuid?.() === 0 && rootPrefix() === "" ? clusterOwner()?.gid : undefined;
-  if (group !== undefined) fchownSync(fd, 0, group);
 }

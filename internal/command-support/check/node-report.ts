@@ -22,14 +22,15 @@ import { callEngine } from "../../host/clients/mod.ts";
 import { Paths, rootPrefix, underRoot, within } from "../../host/os/mod.ts";
 import { readSettings, splitDevices, timeoutsInDump } from "../../sbd/mod.ts";
 import { unpackConstraints, unpackStatus } from "../../scheduler/mod.ts";
+import type { Questions } from "../../status/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { mailProgram } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
-import { agentStates, unitStates, validate } from "./agents.ts";
+import { agentStates, unitStates } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
-import { askDevices } from "./devices.ts";
 import { ownConf, settingsOf } from "./files.ts";
+import { GoodAnswers } from "./good-answers.ts";
 import { lookUpNeeds } from "./needs.ts";
 import { digestServiceFiles } from "./service-files.ts";
 import { testConfigs, volumeSpaces } from "./services.ts";
@@ -41,8 +42,7 @@ const SHORTEST_LOOKUP_MS = 3_000;
 
 /** `node` is what the cluster calls this node. Agents and devices get `budgetMs` in all. */
 export async function nodeReport(
-  node: string,
-  budgetMs: number,
+  { node, budgetMs, reuses = false }: Questions["nodeReport"][0],
   known?: Element,
 ): Promise<NodeReport> {
   const begun = performance.now();
@@ -56,20 +56,22 @@ export async function nodeReport(
   const disks = machine.enabledUnits.includes("sbd.service")
     ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
     : [];
+  const answers = new GoodAnswers(working, reuses);
   const needs = lookUpNeeds(plan.needs, budgetMs);
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),
       unitStates(plan.units),
-      validate(plan.validations, deadline),
+      answers.validate(plan.validations, deadline),
       testConfigs(plan.configTests, budgetMs),
       volumeSpaces(plan.volumes, budgetMs),
-      isFencing().then((busy) => askDevices(busy ? [] : plan.devices, deadline)),
+      isFencing().then((busy) => answers.askDevices(busy ? [] : plan.devices, deadline)),
       addressesOf(conf, Math.max(SHORTEST_LOOKUP_MS, budgetMs)),
       sbdState(disks, machine.sbdSettings, budgetMs),
       runningDaemons(),
     ]);
+  answers.save();
   // What the CIB asks of a cluster node, such as SBD disks, a remote node need not have.
   const isRemote = working.nodesByName.get(node)?.isRemote === true;
   const facts = {

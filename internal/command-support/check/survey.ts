@@ -14,6 +14,7 @@ export async function surveyOf(
   source: Source,
   { working }: Cluster,
   timeoutMs: number,
+  reuses: boolean,
 ): Promise<Survey> {
   const survey: Survey = { reports: [], silent: [] };
   // The other nodes of a Pacemaker cluster have nobody to answer, and only a node knows its own name.
@@ -23,9 +24,9 @@ export async function surveyOf(
   );
   await Promise.all(
     nodes.map(async ({ name: node, online }) => {
-      const budgetMs = Math.round(WORK_SHARE * timeoutMs);
+      const request = { node, budgetMs: Math.round(WORK_SHARE * timeoutMs), reuses };
       if (node === source.self) {
-        survey.reports.push({ ...(await nodeReport(node, budgetMs, source.cib)), node, skewMs: 0 });
+        survey.reports.push({ ...(await nodeReport(request, source.cib)), node, skewMs: 0 });
         return;
       }
       const sign = online
@@ -33,9 +34,7 @@ export async function surveyOf(
         : await askNode(node, "agentStates", { agents: [] }, Math.min(timeoutMs, OFFLINE_MS));
       const askedMs = Date.now();
       const answer =
-        sign?.ok === false
-          ? sign
-          : await askNode(node, "nodeReport", { node, budgetMs }, timeoutMs);
+        sign?.ok === false ? sign : await askNode(node, "nodeReport", request, timeoutMs);
       const report = answer.ok ? NodeReport.safeParse(answer.value).data : undefined;
       if (report !== undefined) {
         // The node has read its clock between the end of its work and the arrival of its answer.

@@ -1,50 +1,29 @@
-/** The result of the last check on this node, so that the page and `muster top` need not wait for one. */
-import { readFileSync, statSync } from "node:fs";
+/** What the last result of `muster check` still says about the cluster as it is now. */
 import { md5 } from "../../base/mod.ts";
-import { Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
-import { type Facts, type Finding, finding } from "../../status/mod.ts";
+import { rootPrefix } from "../../host/os/mod.ts";
+import { type Facts, type Finding, finding, judge } from "../../status/mod.ts";
+import { readSaved, type Saved } from "./check-file.ts";
 
 /** What agents and fence devices have said counts for this long. */
-const SURVEY_MS = 10 * 60_000;
-
+const ANSWERS_MS = 10 * 60_000;
 /** An older result is not trusted, although nothing in the CIB has changed. */
-const OUTDATED_MS = 3 * SURVEY_MS;
+const OUTDATED_MS = 3 * ANSWERS_MS;
+/** The repair of a machine or a device changes nothing in the CIB, so its fault is looked at again after this time. */
+const REPAIR_MS = 30_000;
 
-/** A command that prints the overview once waits this long for a check. */
-export const QUICK_MS = 8_000;
-
-export const RESULT_FILE = `${Paths.runFolder}/check.json`;
-export const SURVEY_FILE = `${Paths.runFolder}/check-nodes.json`;
-
-export interface Saved {
-  /** Tell whether the cluster is still the one that was checked. */
-  keys: Keys;
-  askedMs: number;
-  endedMs: number;
-  tookMs: number;
-  /** In seconds, from SBD's disks and settings. */
-  msgwait?: number | undefined;
-  watchdog?: number | undefined;
-  /** Set while an agent is missing. The probe that finds it again changes nothing but this version. */
-  cibVersion?: string | undefined;
-  /** Those of single failures hold only while everything runs where it did. */
-  findings: { lasting: Finding[]; ofFailures: Finding[] };
-}
-
-interface Keys {
-  nodes: string;
-  placement: string;
-}
-
-export function keysOf({ cibVersion, nodes, resources }: Facts): Keys {
+export function keysOf({ cibVersion, nodes, resources }: Facts): Pick<Saved, "keys" | "states"> {
   const configuration = cibVersion.replace(/\.\d+$/, "");
   const scores = nodes.map(({ attributes }) =>
     Object.entries(attributes).filter(([name]) => name.startsWith("master-")),
   );
   const places = resources.map(({ instances, failCounts }) => [instances, failCounts]);
+  const states = nodes.map(({ name, state }) => [name, state]);
   return {
-    nodes: md5(JSON.stringify([configuration, nodes.map(({ name, state }) => [name, state])])),
-    placement: md5(JSON.stringify([configuration, scores, places])),
+    keys: {
+      nodes: md5(JSON.stringify([configuration, states])),
+      placement: md5(JSON.stringify([configuration, scores, places])),
+    },
+    states: Object.fromEntries(states),
   };
 }
 
@@ -53,44 +32,69 @@ export function mayCheck(): boolean {
   return process.getuid?.() === 0 || rootPrefix() !== "";
 }
 
-let kept: { stamp: string; saved: Saved } | null = null;
-
-/** Null if there is none, or the caller may not read it. */
-export function readSaved(): Saved | null {
-  try {
-    const path = underRoot(RESULT_FILE);
-    const { ino, mtimeMs } = statSync(path);
-    const stamp = `${ino} ${mtimeMs}`;
-    if (kept?.stamp !== stamp) kept = { stamp, saved: JSON.parse(readFileSync(path, "utf8")) };
-    return kept.saved;
-  } catch {
-    return null;
-  }
+export function ageOf(atMs: number): number {
+  return Math.abs(Date.now() - atMs);
 }
 
-export function hasCurrentSurvey(saved: Saved | null, facts: Facts): saved is Saved {
-  if (saved?.keys.nodes !== keysOf(facts).nodes) return false;
-  const { askedMs, cibVersion = facts.cibVersion } = saved;
-  return cibVersion === facts.cibVersion && Math.abs(Date.now() - askedMs) < SURVEY_MS;
+export function hasRecentAnswers(saved: Saved | null): saved is Saved {
+  return saved !== null && ageOf(saved.askedMs) < ANSWERS_MS;
 }
 
+function describes(saved: Saved, facts: Facts): boolean {
+  const { keys } = keysOf(facts);
+  return saved.keys.nodes === keys.nodes && saved.keys.placement === keys.placement;
+}
+
+/** Whether a new check would be of no use. */
 export function isCurrent(saved: Saved | null, facts: Facts): boolean {
-  return hasCurrentSurvey(saved, facts) && saved.keys.placement === keysOf(facts).placement;
+  if (!hasRecentAnswers(saved) || !describes(saved, facts)) return false;
+  if ((saved.cibVersion ?? facts.cibVersion) !== facts.cibVersion) return false;
+  return (
+    ageOf(saved.endedMs) < REPAIR_MS || !counting(saved.findings.lasting, facts).some(mayBeRepaired)
+  );
 }
 
+function mayBeRepaired({ severity }: Finding): boolean {
+  return severity !== "notice";
+}
+
+/** Without those that are acknowledged. */
+function counting(findings: Finding[], facts: Facts): Finding[] {
+  return judge(facts, findings).findings.filter(({ id }) =>
+    findings.some((each) => each.id === id),
+  );
+}
+
+/**
+ * Until the next check ends, the findings that a change does not affect stay, with a notice. The verdict
+ * is unknown only if the result is missing or very old, or if a critical finding may or may not be over.
+ */
 export function savedFindings(facts: Facts): Finding[] {
   if (facts.engine !== "running") return [];
   const saved = readSaved();
-  if (saved === null) return [finding("unchecked", facts.seenFrom)];
-  const { lasting, ofFailures } = saved.findings;
-  const keys = keysOf(facts);
-  const isBehind =
-    saved.keys.nodes !== keys.nodes ||
-    saved.keys.placement !== keys.placement ||
-    Math.abs(Date.now() - saved.askedMs) > OUTDATED_MS;
-  return [
-    ...(saved.keys.placement === keys.placement ? ofFailures : []),
-    ...lasting,
-    ...(isBehind ? [finding("unchecked", facts.seenFrom)] : []),
-  ];
+  const unknown = finding("unchecked", facts.seenFrom);
+  if (saved === null) return [unknown];
+  const all = [...saved.findings.ofFailures, ...saved.findings.lasting];
+  if (ageOf(saved.askedMs) > OUTDATED_MS) return [unknown, ...unaffected(all, saved, facts)];
+  if (describes(saved, facts)) return all;
+  const kept = unaffected(all, saved, facts);
+  const dropped = all.filter((each) => each.severity === "critical" && !kept.includes(each));
+  const { trait: _, ...notice } = unknown;
+  return [...kept, dropped.length > 0 && counting(dropped, facts).length > 0 ? unknown : notice];
+}
+
+function unaffected(findings: Finding[], saved: Saved, facts: Facts): Finding[] {
+  if (describes(saved, facts)) return findings;
+  const [before, now] = [saved.states ?? {}, keysOf(facts).states ?? {}];
+  const changed = Object.keys({ ...before, ...now }).filter((name) => before[name] !== now[name]);
+  const ids = new Set([
+    ...facts.resources.flatMap(({ id, parents }) => [id, ...parents]),
+    ...facts.invalid,
+  ]);
+  return findings.filter(({ severity, trait, nodes, resources }) => {
+    if (resources.length > 0 && !resources.some((id) => ids.has(id))) return false;
+    // What the loss of one node would do depends on all the others, and on where everything runs.
+    if (trait === "one-failure") return changed.length === 0 && severity !== "critical";
+    return trait !== "incomplete" || !nodes.some((node) => changed.includes(node));
+  });
 }

@@ -1,89 +1,72 @@
-/** Keeps the saved result of `muster check` up to date, in a process of its own. */
+/** Keeps the saved result of `muster check` up to date. The engine has the DC repeat the check for all nodes. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { ownCommand } from "../../host/agents/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { lowerSession, NICE, Paths, underRoot, within } from "../../host/os/mod.ts";
-import { finding, judge, type Overview } from "../../status/mod.ts";
-import { isCurrent, mayCheck, PATIENT, QUICK_MS, readOverview, readSaved } from "../cluster/mod.ts";
+import { Paths, underRoot } from "../../host/os/mod.ts";
+import { finding, judge, type Overview, verdictOf } from "../../status/mod.ts";
+import { ageOf, isCurrent, mayCheck, PATIENT, readOverview, readSaved } from "../cluster/mod.ts";
 
-/** Names the process that checks now, so that several watchers do not start one each. */
+/** Names the process that checks now, so that no second one starts. */
 const RUNNING_FILE = `${Paths.runFolder}/check.pid`;
-/** After a check, the next one waits some times as long as it took. */
-const REST = { factor: 10, leastMs: 2_000, afterFailureMs: 60_000 };
+
+/** How long a command waits for a check that has been that quick before. It waits longer if it has no verdict. */
+const WAIT_MS = { withVerdict: 1_500, withoutVerdict: 8_000 };
+/** After a check that took longer, the next one waits some times as long as that took. */
+const SLOW = { aboveMs: WAIT_MS.withoutVerdict, restFactor: 3, longestRestMs: 120_000 };
+/** The engine ignores a request while it serves an earlier one, so requests are repeated, at growing intervals. */
+const ASK_MS = { first: 500, longest: 60_000 };
+const POLL_MS = 50;
 
 /** While the cluster recovers, a check would be in its way and soon out of date. */
 const UNSETTLED =
   /^(no-dc|no-quorum|unclean.*|being-fenced|fencing-failed|under-way|joining|leaving|partial-view)$/;
 
-const POLL_MS = 50;
+let asked = { resultMs: 0, atMs: -Infinity, pauseMs: 0 };
 
-let notBeforeMs = 0;
-
-/** For one who follows the cluster. The findings arrive with a later overview. */
-export function keepChecked(overview: Overview): void {
-  const { endedMs = 0, tookMs = 0 } = readSaved() ?? {};
-  const restMs = Math.max(REST.leastMs, REST.factor * tookMs);
-  if (Math.abs(Date.now() - endedMs) < restMs || performance.now() < notBeforeMs) return;
-  if (isDue(overview) && !isRunning()) void (mayCheck() ? recheck("low") : askRoot());
+/** Has a new check made if one is due. Its findings arrive with a later overview. */
+export async function keepChecked(overview: Overview): Promise<void> {
+  const resultMs = readSaved()?.endedMs ?? 0;
+  const pauseMs = resultMs === asked.resultMs ? asked.pauseMs : 0;
+  if (performance.now() < asked.atMs + pauseMs || !isDue(overview)) return;
+  const nextPauseMs = Math.min(Math.max(ASK_MS.first, 2 * pauseMs), ASK_MS.longest);
+  asked = { resultMs, atMs: performance.now(), pauseMs: nextPauseMs };
+  // The engine that serves a remote node cannot store a result there, and one of 0.3.0 does not know the request.
+  if (isRemote(overview) || !(await callEngine("refreshCheck", {}, PATIENT)).ok) void checkHere();
 }
 
-/** The overview, after a new check if the last one is out of date and a new one is quick. */
+/** The overview, after a new check if one is due and quick. */
 export async function readCheckedOverview(): Promise<Overview> {
   const overview = await readOverview();
-  if ((readSaved()?.tookMs ?? 0) > QUICK_MS) {
-    if (mayCheck()) keepChecked(overview);
-    else if (isDue(overview)) await askRoot();
-  } else if (isDue(overview)) {
-    if (await within(QUICK_MS, mayCheck() ? makeCurrent(overview) : awaitRoot(overview)))
-      return readOverview(overview);
-    if (readSaved() === null && mayCheck()) return withoutNodes(overview);
-  }
-  return overview;
-}
-
-/** The engine runs this as root, for a user who has asked. */
-export async function refreshCheck(): Promise<boolean> {
-  const overview = await readCheckedOverview();
-  return isCurrent(readSaved(), overview);
-}
-
-async function askRoot(): Promise<boolean> {
-  return (await callEngine("refreshCheck", {}, PATIENT)).ok;
-}
-
-/** Asks repeatedly, because the engine ignores a request while it serves an earlier one. */
-async function awaitRoot(overview: Overview): Promise<boolean> {
-  // A remote node passes requests on to a cluster node, whose result cannot be read here.
-  if (overview.nodes.some(({ name, type }) => name === overview.seenFrom && type !== "member"))
-    return false;
-  const endMs = performance.now() + QUICK_MS;
-  while (!isCurrent(readSaved(), overview)) {
-    if (performance.now() > endMs || !(await askRoot())) return false;
-    await Bun.sleep(4 * POLL_MS);
-  }
-  return true;
-}
-
-/** A check that another caller has begun may be of an earlier state. */
-async function makeCurrent(overview: Overview): Promise<boolean> {
-  const endMs = performance.now() + QUICK_MS;
-  while (isRunning()) {
-    if (performance.now() > endMs) return false;
+  if (!isDue(overview) || (isRemote(overview) && !mayCheck())) return overview;
+  const waitMs = WAIT_MS[verdictOf(overview) === "unknown" ? "withoutVerdict" : "withVerdict"];
+  await keepChecked(overview);
+  if ((readSaved()?.tookMs ?? 0) > waitMs) return overview;
+  for (const endMs = performance.now() + waitMs; performance.now() < endMs && isDue(overview); ) {
     await Bun.sleep(POLL_MS);
+    await keepChecked(overview);
   }
-  return isCurrent(readSaved(), overview) || recheck("normal");
-}
-
-/** While the first check still waits for a node or a fence device: what the configuration and the probes show. */
-async function withoutNodes(overview: Overview): Promise<Overview> {
+  if (readSaved() !== null || !mayCheck()) return readOverview(overview);
+  // The first check still waits for a node or a fence device. This is what the configuration and the probes show.
   const found = await (await import("../check/mod.ts")).findingsOfFiles();
   return judge(overview, [...found, finding("unchecked", overview.seenFrom)]);
+}
+
+/** The engine runs this as root, when somebody has asked for a check. */
+export async function refreshCheck(): Promise<boolean> {
+  return !isDue(await readOverview()) || checkHere();
+}
+
+function isRemote({ nodes, seenFrom }: Overview): boolean {
+  return nodes.some(({ name, type }) => name === seenFrom && type !== "member");
 }
 
 function isDue(overview: Overview): boolean {
   if (overview.engine !== "running") return false;
   if (overview.findings.some(({ kind }) => UNSETTLED.test(kind))) return false;
-  return !isCurrent(readSaved(), overview);
+  const saved = readSaved();
+  const { tookMs = 0, endedMs = 0 } = saved ?? {};
+  const restMs = tookMs > SLOW.aboveMs ? Math.min(SLOW.restFactor * tookMs, SLOW.longestRestMs) : 0;
+  return ageOf(endedMs) >= restMs && !isCurrent(saved, overview);
 }
 
 function isRunning(): boolean {
@@ -97,25 +80,22 @@ function isRunning(): boolean {
   }
 }
 
-/** The result serves all who may read the whole CIB, so it is not made in the caller's name. */
-async function recheck(priority: "low" | "normal"): Promise<boolean> {
+/** In a process of its own. The result serves all who may read the whole CIB, so it is not made in the caller's name. */
+async function checkHere(): Promise<boolean> {
+  if (!mayCheck() || isRunning()) return false;
   const { CIB_user: _user, CIB_user_groups: _groups, ...env } = process.env;
-  notBeforeMs = Infinity;
-  let succeeded = false;
   try {
-    const argv = [...(priority === "low" ? NICE : []), ...ownCommand(), "look", "recheck"];
-    const child = Bun.spawn(argv, {
+    const child = Bun.spawn([...ownCommand(), "look", "recheck"], {
       env,
       stdio: [new Blob(["null"]), "ignore", "ignore"],
       detached: true,
     });
-    if (priority === "low") lowerSession(child.pid);
     writeFileSync(underRoot(RUNNING_FILE), String(child.pid));
-    succeeded = (await child.exited) === 0 && readSaved() !== null;
+    const code = await child.exited;
     rmSync(underRoot(RUNNING_FILE), { force: true });
+    return code === 0;
   } catch {
     // The overview goes on with the last result, or says that there is none.
+    return false;
   }
-  notBeforeMs = succeeded ? 0 : performance.now() + REST.afterFailureMs;
-  return succeeded;
 }

@@ -26,7 +26,7 @@ export async function* overviews(): AsyncGenerator<Overview> {
     if (outdated) readMs = begun;
     overview = await readOverview(outdated ? undefined : overview);
     const restMs = REST.factor * (performance.now() - begun);
-    keepChecked(overview);
+    void keepChecked(overview);
     yield await withRecent(overview);
     await Bun.sleep(Math.min(Math.max(restMs, REST.leastMs), REST.mostMs));
     await Promise.race([changed.promise, Bun.sleep(POLL_MS)]);

@@ -71,6 +71,7 @@ export interface EngineOptions {
   /** A small write to the same disk, in that thread. */
   probeDisk?: () => Promise<void>;
   refreshCheck?: () => void;
+  storeCheck?: (result: string, agoMs: number) => void;
   marker: RunMarker;
   journal: EngineJournal;
   /** Called once, when the tools are listened to. */
@@ -289,6 +290,9 @@ export class EngineHost {
         return;
       case "refresh-check":
         this.#options.refreshCheck?.();
+        return;
+      case "store-check":
+        this.#options.storeCheck?.(effect.result, effect.agoMs);
         return;
       case "panic":
         this.#panicking = this.#options.panic();

@@ -250,6 +250,7 @@ export class Group {
       isDc: leadership.isDc,
       stopping: leaving.stopping,
       knowsLease: true,
+      sharesCheck: true,
       ageS: Math.floor(uptimeMs / 1000),
       live: this.#live,
       quorate: this.#quorate,

@@ -57,6 +57,7 @@ export class Inbox {
       this.#parts.membership.changedByTool(applied.before, requests.some(isWholesale));
     }
     if (reason === "join") this.#parts.membership.historyArrived(by);
+    if (reason === "join") this.#parts.sharedCheck.nodeJoined();
     if (applied.changed && reason === "fenced") this.#parts.membership.fencingRecorded();
     if (reason !== "client" && applied.failure === null) this.#parts.membership.checkQuorumRecord();
     if (result !== undefined) effects.toController({ type: "result", result });
@@ -175,6 +176,10 @@ export class Inbox {
       case "fence-cleanup":
         effects.toFencer({ type: "history-cleanup", target: message.node });
         return;
+      case "check-wanted":
+        return effects.emit({ type: "refresh-check" });
+      case "checked":
+        return this.#parts.sharedCheck.received(message.result, message.agoMs);
       case "reported":
         if (sender !== options.nodeName) this.#parts.incidents.reported(message);
         return;

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { attributeMessage } from "../../attributes/mod.ts";
-import type { Result } from "../../base/mod.ts";
+import { Limits, type Result } from "../../base/mod.ts";
 import type { CibRequest, CibStamp } from "../../cib/mod.ts";
 import type { CibChange, HistoryResult } from "../../controller/mod.ts";
 import { fenceMessage } from "../../fencer/mod.ts";
@@ -41,6 +41,8 @@ const offer = z.object({
   stopping: z.boolean(),
   /** It knows the rules of node/watchdog, and their messages. */
   knowsLease: z.boolean().exactOptional(),
+  /** It knows the messages of node/shared-check.ts. */
+  sharesCheck: z.boolean().exactOptional(),
   featureSet: text,
   /** The edition of the rules that it judges changes by, see cib-rules.ts. */
   rules: z.number().exactOptional(),
@@ -176,6 +178,13 @@ export const GROUP_MESSAGES = [
   }),
   message("done", "engine", "What a tool waits for has ended", { token, error: text.nullable() }),
   message("fence-cleanup", "engine", "Forget fencing history", { node: text.nullable() }),
+  message("check-wanted", "engine", "Asks the DC to repeat `muster check`, if that is due", {
+    to: text,
+  }),
+  message("checked", "engine", "The result of `muster check`, for all nodes", {
+    result: text.max(Limits.checkResultCharacters),
+    agoMs: amount,
+  }),
   message(
     "reported",
     "engine",

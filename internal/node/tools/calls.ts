@@ -153,9 +153,12 @@ export const CALLS = {
   }),
   refreshCheck: call(
     "member",
-    "Have root repeat `muster check` here, if its result is outdated",
+    "Have root repeat `muster check` on the DC, if its result is outdated",
     {},
   ),
+  shareCheck: call("privileged", "Give the result of `muster check` to all nodes", {
+    result: z.string().max(Limits.checkResultCharacters),
+  }),
   shutdown: call("privileged", "Stop this node in an orderly way, as SIGTERM does", {}),
 };
 
@@ -168,7 +171,6 @@ const FROM_MEMORY = new Set([
   "attributeQuery",
   "fenceHistory",
   "fenceDevices",
-  "refreshCheck",
   "shutdown",
 ]);
 

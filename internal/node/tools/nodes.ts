@@ -59,7 +59,17 @@ export const shutdown: Handler<"shutdown"> = ({ leaving }, _call, { peer, answer
   answer(DONE);
 };
 
-export const refreshCheck: Handler<"refreshCheck"> = ({ effects }, _call, { answer }) => {
-  effects.emit({ type: "refresh-check" });
+export const refreshCheck: Handler<"refreshCheck"> = ({ sharedCheck }, _call, { answer }) => {
+  sharedCheck.refresh();
+  answer(DONE);
+};
+
+/** A remote node is not trusted with advice that root follows on the cluster nodes. */
+export const shareCheck: Handler<"shareCheck"> = (
+  { sharedCheck },
+  { result },
+  { peer, answer },
+) => {
+  if (peer.remote === undefined) sharedCheck.share(result);
   answer(DONE);
 };

@@ -18,7 +18,15 @@ import {
   fenceHistoryCleanup,
 } from "./fencing.ts";
 import type { LocalCommand } from "./local.ts";
-import { controllerStatus, info, refreshCheck, removeNode, shutdown, waitIdle } from "./nodes.ts";
+import {
+  controllerStatus,
+  info,
+  refreshCheck,
+  removeNode,
+  shareCheck,
+  shutdown,
+  waitIdle,
+} from "./nodes.ts";
 import { historyDelete, reprobe, resourceFail } from "./resources.ts";
 import { permitted } from "./rights.ts";
 import { aclPeer } from "./views.ts";
@@ -43,6 +51,7 @@ const HANDLERS: { [K in LocalCommand]: Handler<K> } = {
   fenceDevices,
   fenceDeviceAction,
   refreshCheck,
+  shareCheck,
   shutdown,
 };
 
