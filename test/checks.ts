@@ -17,21 +17,24 @@ const STATE_HEAD = `## The present state
 \`muster status\` explains each of these findings when it occurs.
 `;
 
-const LABELS = { critical: "Critical", warning: "Warnings", notice: "Notices" };
+const LABELS = { critical: "Critical", warning: "Warnings", notice: "Notices", guessed: "Guesses" };
 
 export function generatedPage(): string {
   const checks = Object.entries(CHECKS).flatMap(([heading, all]) => [
     `## ${heading}\n`,
     ...bySeverity(
-      all.map(({ id, severity, title, limit }) => [
-        severity,
+      all.map(({ id, basis, severity, title, limit }) => [
+        basis === "guessed" ? basis : severity,
         `* \`${id}\`: ${title}${limit ? ` (L${limit})` : ""}`,
       ]),
       "\n",
     ),
   ]);
   const states = bySeverity(
-    Object.entries(FINDINGS).map(([kind, [severity]]) => [severity, `\`${kind}\``]),
+    Object.entries(FINDINGS).map(([kind, [severity, basis]]) => [
+      basis === "guessed" ? basis : severity,
+      `\`${kind}\``,
+    ]),
     ", ",
   );
   return [HEAD, ...checks, STATE_HEAD, ...states].join("\n");

@@ -31,6 +31,7 @@ export const PACEMAKER_2_CHECKS: readonly Check<Facts>[] = [
   {
     id: "fence-action",
     title: "a fence device with the parameter `action`, such as `action=off`",
+    basis: "computed",
     severity: "warning",
     effect:
       "Pacemaker 2 obeyed this parameter. muster ignores it, as Pacemaker 3 does, so a node that should stay off can be rebooted.",
@@ -40,6 +41,7 @@ export const PACEMAKER_2_CHECKS: readonly Check<Facts>[] = [
   {
     id: "changed-by-pacemaker-3",
     title: "settings of the CIB that Pacemaker 3.0 dropped or reads differently",
+    basis: "computed",
     severity: "warning",
     effect:
       "Like Pacemaker 3.0, muster can place or recover resources differently from Pacemaker 2.",
@@ -52,6 +54,7 @@ export const PACEMAKER_2_CHECKS: readonly Check<Facts>[] = [
   {
     id: "older-variable",
     title: "variables of the daemons that Pacemaker 3.0 dropped or reads differently",
+    basis: "observed",
     severity: "warning",
     effect: "muster ignores the setting, as Pacemaker 3.0 does.",
     next: "Correct or remove it in /etc/default/pacemaker or /etc/sysconfig/pacemaker.",
@@ -66,6 +69,7 @@ export const PACEMAKER_2_CHECKS: readonly Check<Facts>[] = [
   {
     id: "older-script",
     title: "an agent or a script that uses an option, a variable or a role name of Pacemaker 2",
+    basis: "observed",
     severity: "warning",
     effect: "That changed with Pacemaker 3.0, so the script may fail or do nothing.",
     next: "Change the script. 'muster help older-syntax' lists the replacements.",

@@ -1,5 +1,5 @@
 import { shell, shellWords } from "../base/mod.ts";
-import { asMessage, english, type Message, say } from "../messages/mod.ts";
+import { asMessage, type Code, english, type Message, say } from "../messages/mod.ts";
 import { type Finding, findingId, gravestFirst, sentencesOf } from "../status/mod.ts";
 import type { Check, Found } from "./types.ts";
 
@@ -22,20 +22,27 @@ export function withNote(next: Message, note: Message): Message {
 
 function findingOf<Input>(check: Check<Input>, found: Found): Finding {
   const { subject = "", command = [], commands } = found;
-  const { limit, trait } = check;
-  const next = asMessage(found.next ?? check.next);
+  const { basis = check.basis, severity = check.severity, causes } = found;
+  const { limit } = check;
+  // Verdicts and planned work go by the severity and the trait, so a guess affects neither.
+  const trait = basis === "guessed" ? undefined : check.trait;
+  const sentence = (part: "effect" | "next"): Message =>
+    asMessage(found[part] ?? check[part] ?? { code: `${check.id}.${part}` as Code, values: {} });
+  const next = sentence("next");
   return {
     id: findingId(check.id, subject),
     kind: check.id,
-    severity: found.severity ?? check.severity,
+    severity: basis === "guessed" ? "notice" : severity,
+    basis,
     ...(trait && { trait }),
     subject,
     nodes: found.nodes ?? [],
     resources: found.resources ?? [],
+    ...(causes && { causes }),
     ...sentencesOf(
       {
         text: asMessage(found.text),
-        effect: asMessage(found.effect ?? check.effect),
+        effect: sentence("effect"),
         next: limit === undefined ? next : withNote(next, say("known-limit", { limit })),
       },
       found.detail ?? "",

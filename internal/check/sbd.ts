@@ -62,6 +62,7 @@ export const SBD_CHECKS: readonly Check<Facts>[] = [
   {
     id: "sbd-disk",
     title: "SBD disks that nothing reads on a node",
+    basis: "observed",
     severity: "critical",
     effect:
       "Nothing on this node reads its poison pill, so the node can count as fenced while it runs. " +
@@ -85,6 +86,7 @@ export const SBD_CHECKS: readonly Check<Facts>[] = [
   {
     id: "sbd-settings",
     title: "SBD settings that keep a node from starting, or reset both nodes",
+    basis: "computed",
     severity: "critical",
     effect: "With these settings, SBD keeps a node from starting, or resets a healthy node.",
     next: "Correct the setting that the finding names, on all nodes. 'muster help sbd' explains the settings.",

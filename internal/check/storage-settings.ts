@@ -17,9 +17,8 @@ export const STORAGE_CHECKS: readonly Check<StorageFacts>[] = [
   {
     id: "drbd-no-fencing",
     title: "DRBD without a fencing policy and its handler, or a quorum of its own",
+    basis: "observed",
     severity: "warning",
-    effect: say("drbd-no-fencing.effect"),
-    next: say("drbd-no-fencing.next"),
     find: (facts) =>
       drbdResources(facts)
         .filter(
@@ -32,9 +31,8 @@ export const STORAGE_CHECKS: readonly Check<StorageFacts>[] = [
   {
     id: "drbd-old-handler",
     title: "a fence handler of DRBD that cannot read the nodes' states",
+    basis: "observed",
     severity: "warning",
-    effect: say("drbd-old-handler.effect"),
-    next: say("drbd-old-handler.next"),
     find: (facts) =>
       drbdResources(facts)
         .filter(({ option }) => {
@@ -47,9 +45,8 @@ export const STORAGE_CHECKS: readonly Check<StorageFacts>[] = [
   {
     id: "nfs-fsidd",
     title: "an NFS server whose `fsidd` keeps the shared folder busy",
+    basis: "observed",
     severity: "warning",
-    effect: say("nfs-fsidd.effect"),
-    next: say("nfs-fsidd.next"),
     *find({ services, read }) {
       for (const service of services.filter(({ agent }) => agent === "ocf:heartbeat:nfsserver")) {
         const script = read(["/usr/lib/ocf/resource.d/heartbeat/nfsserver"])[0]?.text;

@@ -24,6 +24,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "quorum-device",
     title: "a quorum device that cannot vote",
+    basis: "computed",
     severity: "critical",
     effect: "Its votes are expected but never cast: the loss of one node can stop all services.",
     next: "Correct it with 'pcs quorum device update', or run 'pcs quorum device remove'.",
@@ -36,6 +37,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "dlm-in-use",
     title: "DLM locks that are in use under Corosync",
+    basis: "observed",
     severity: "critical",
     effect:
       "dlm_controld exits when its Corosync stops. " +
@@ -48,6 +50,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "dlm",
     title: "OCFS2, or shared LVM with clvmd",
+    basis: "computed",
     severity: "warning",
     effect:
       "muster serves the libraries that these need, but has been tried only with GFS2 and lvmlockd.",
@@ -62,6 +65,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "corosync-client",
     title: "another program that uses Corosync's libraries, such as Proxmox's",
+    basis: "observed",
     severity: "warning",
     effect: "muster serves Corosync's libraries, but has not been tried with this program.",
     next: "Try it on a test cluster first. See 'muster help shared-file-systems'.",
@@ -71,6 +75,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
     id: "corosync-2-file",
     title:
       "a corosync.conf of Corosync 2: `udp` or `udpu` with encryption or two rings, no node ids, or no node list",
+    basis: "computed",
     severity: "critical",
     effect: "This is a file of Corosync 2. Like Corosync 3, muster does not start with it.",
     next:
@@ -81,6 +86,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "corosync-conf-refused",
     title: "any other corosync.conf that muster refuses, such as one with SCTP",
+    basis: "computed",
     severity: "critical",
     effect: "muster does not start with this file.",
     next: "While the cluster is stopped, correct the file on all nodes.",
@@ -95,6 +101,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
     id: "cib-schema",
     title:
       "a CIB whose `validate-with` is missing, `pacemaker-next`, or later than `pacemaker-4.0`",
+    basis: "computed",
     severity: "critical",
     effect: "muster cannot validate this CIB, so its tools and its scheduler do not work with it.",
     next:
@@ -109,6 +116,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "fence-plugin",
     title: "a fence plugin of cluster-glue, such as `external/ipmi`",
+    basis: "computed",
     severity: "critical",
     effect: "muster cannot run the fence plugins of cluster-glue, so fencing with them fails.",
     next: "Use an agent of the package fence-agents, such as fence_ipmilan for external/ipmi.",
@@ -118,6 +126,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
     id: "dropped-by-pacemaker-3",
     title:
       "resources of the classes `nagios` and `upstart`, bundles with `rkt`, and the agents `pingd`, `o2cb` and `SystemHealth`",
+    basis: "computed",
     severity: "critical",
     effect: "Like Pacemaker 3.0, muster does not run these parts of an older configuration.",
     next: "Replace them before the take-over. A systemd or OCF resource can replace most.",
@@ -135,6 +144,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "suse-agent",
     title: "SUSE's `ocf:pacemaker:NodeUtilization`",
+    basis: "computed",
     severity: "critical",
     effect:
       "That name is a link which is removed with SUSE's package of Pacemaker, so the resource fails.",
@@ -144,6 +154,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "fips",
     title: "a machine in FIPS mode",
+    basis: "observed",
     severity: "warning",
     effect:
       "muster's ring, pcsd and quorum device bring their own cryptography, which is not validated and ignores the system's crypto policy.",
@@ -153,6 +164,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "corosync-option",
     title: "an option in corosync.conf that has no effect",
+    basis: "computed",
     severity: "warning",
     effect: "The cluster runs, but not as the file says.",
     next: "Correct or remove these options on all nodes.",
@@ -164,6 +176,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "newer-cib",
     title: "settings of a newer Pacemaker",
+    basis: "computed",
     severity: "warning",
     effect: "The CIB comes from a newer Pacemaker, and muster ignores what it does not know.",
     next: "Make sure that the cluster does not depend on these settings, and remove them.",
@@ -172,6 +185,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "remote-cib",
     title: "`remote-tls-port` or `remote-clear-port`",
+    basis: "computed",
     severity: "warning",
     effect:
       "muster does not listen there, so tools that use CIB_server or CIB_port cannot connect.",
@@ -184,6 +198,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "missing-unit",
     title: "an enabled unit that muster does not ship",
+    basis: "observed",
     severity: "warning",
     effect: "muster has these programs but no units for them, and sends no SNMP traps.",
     next: "Write units of your own in /etc/systemd/system, or use alerts ('pcs alert').",
@@ -193,6 +208,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "process-monitoring",
     title: "monitoring that looks for Pacemaker's processes",
+    basis: "observed",
     severity: "warning",
     effect:
       "muster runs as the two processes corosync and pacemakerd, " +
@@ -203,6 +219,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "missing-tool",
     title: "a script that calls a tool which muster lacks",
+    basis: "observed",
     severity: "warning",
     effect: "muster does not have this command.",
     next: "Change the script so that it edits corosync.conf directly, or with pcs.",

@@ -4,7 +4,7 @@ import type { Finding } from "../status/mod.ts";
 
 /** A finding as a block of its own, for `muster check`. */
 export function findingLines(finding: Finding): string[] {
-  const { id, severity, effect, next, fix } = finding;
+  const { id, severity, basis, effect, next, fix } = finding;
   const rows = [
     ["Found: ", sentenceOf(finding)],
     ["Effect:", effect],
@@ -12,7 +12,7 @@ export function findingLines(finding: Finding): string[] {
     ["       ", fix],
   ];
   return [
-    `${severity.toUpperCase()} ${id}`,
+    `${severity.toUpperCase()} ${id}${basis === "guessed" ? " (a guess)" : ""}`,
     ...rows.filter(([, text]) => text !== "").map(([label, text]) => `  ${label} ${text}`),
   ].map((line) => printable(line));
 }

@@ -1,5 +1,5 @@
 import type { ConfSection } from "../corosync-conf/mod.ts";
-import type { Message } from "../messages/mod.ts";
+import type { Code, Message } from "../messages/mod.ts";
 import type { Finding } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
@@ -52,23 +52,31 @@ export interface Found
 }
 
 /** One thing that can be wrong with a cluster. */
-export interface Check<Input> {
-  /** Scripts, acknowledgements and the manual refer to it, so it never changes. */
-  id: string;
-  /** What it looks for, for the list in the manual. */
-  title: string;
-  /**
-   * `critical`: a service is down, or one failure would leave it down or run it twice.
-   * `warning`: recovery is at risk. `notice`: advice that does not change the exit code.
-   */
-  severity: Finding["severity"];
-  trait?: Finding["trait"];
-  /** What would happen. */
-  effect: string | Message;
-  /** What to do about it. */
-  next: string | Message;
-  /** The number of its entry in the known limits. */
-  limit?: number;
-  /** Nothing if all is well. A sentence alone is a finding without a subject. */
-  find(input: Input): Iterable<Found | string>;
-}
+export type Check<Input> = Weight &
+  Wording & {
+    /** What it looks for, for the list in the manual. */
+    title: string;
+    trait?: Finding["trait"];
+    /** The number of its entry in the known limits. */
+    limit?: number;
+    /** Nothing if all is well. A sentence alone is a finding without a subject. */
+    find(input: Input): Iterable<Found | string>;
+  };
+
+/**
+ * `critical`: a service is down, or one failure would leave it down or run it twice.
+ * `warning`: recovery is at risk. `notice`: advice that does not change the exit code.
+ */
+type Weight =
+  | { basis: "observed" | "computed"; severity: Finding["severity"] }
+  | { basis: "guessed"; severity: "notice" };
+
+/**
+ * Scripts, acknowledgements and the manual refer to the id, so it never changes. `effect` says what would
+ * happen, and `next` what to do about it. By default they are the messages `ID.effect` and `ID.next`.
+ */
+type Wording =
+  | { id: KindWith<"effect"> & KindWith<"next">; effect?: never; next?: never }
+  | { id: string; effect: string | Message; next: string | Message };
+
+type KindWith<Part extends string, C = Code> = C extends `${infer Kind}.${Part}` ? Kind : never;

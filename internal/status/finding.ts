@@ -12,13 +12,14 @@ export function finding(
   command: string[] = [],
   detail: string | Message = "",
 ): Finding {
-  const [severity, about, trait] = FINDINGS[kind];
+  const [severity, basis, about, trait] = FINDINGS[kind];
   const named = subject === "" ? [] : [subject];
   const isResource = about === "resource" || kind === "invalid";
   return {
     id: findingId(kind, subject),
     kind,
     severity,
+    basis,
     ...(trait && { trait }),
     subject,
     nodes: isResource ? [] : named,
@@ -78,7 +79,7 @@ export function isOfCheck({ kind }: Finding): boolean {
 /** Which part of the page tells more about a finding. */
 export function aboutOf(found: Finding): "cluster" | "fencing" | "node" | "resource" {
   const { kind, subject, nodes, resources } = found;
-  if (Object.hasOwn(FINDINGS, kind)) return FINDINGS[kind as FindingKind][1];
+  if (Object.hasOwn(FINDINGS, kind)) return FINDINGS[kind as FindingKind][2];
   if (/^(fence|sbd|pair)-/.test(kind)) return "fencing";
   if (resources.includes(subject)) return "resource";
   return nodes.includes(subject) ? "node" : "cluster";

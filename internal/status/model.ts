@@ -235,6 +235,12 @@ export const Finding = z
     id: z.string().describe("`kind`, or `kind:subject`; it never changes"),
     kind: z.string().describe("'muster help checks' lists them"),
     severity: z.enum(["critical", "warning", "notice"]),
+    basis: z
+      .enum(["observed", "computed", "guessed"])
+      .optional()
+      .describe(
+        "observed: a node, agent or device has shown it; computed: it follows from the configuration by the cluster's own rules; guessed: it is inferred from names and parameters, and is always a notice",
+      ),
     trait: z
       .enum(["outage", "incomplete", "unnoticed", "cannot-run", "one-failure", "incidental"])
       .optional()
@@ -244,6 +250,12 @@ export const Finding = z
     subject: z.string().describe("A node, a resource, an agent, or empty"),
     nodes: names,
     resources: names,
+    causes: names
+      .optional()
+      .describe("Codes that tell apart the causes of findings with the same id"),
+    includes: names
+      .optional()
+      .describe("The ids of the findings that have the same cause, and are not listed separately"),
     text: z.string(),
     detail: z.string(),
     effect: z.string().describe("What would happen; empty where the text says it"),

@@ -16,10 +16,9 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "agent-missing",
     title: "an agent or unit that is missing, masked or not executable on a node",
+    basis: "observed",
     severity: "warning",
     trait: "cannot-run",
-    effect: say("agent-missing.effect"),
-    next: say("agent-missing.next"),
     *find(cluster) {
       const probed = probeProblems(cluster);
       for (const [agent, users] of byAgent(cluster)) {
@@ -54,10 +53,9 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "agent-differs",
     title: "an agent or unit whose file differs between the nodes",
+    basis: "observed",
     severity: "warning",
     trait: "incidental",
-    effect: say("agent-differs.effect"),
-    next: say("agent-differs.next"),
     *find(cluster) {
       for (const [agent, users] of byAgent(cluster)) {
         const copies = [...cluster.agents].flatMap(([node, agents]) =>
@@ -77,10 +75,9 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "validation-fails",
     title: "a resource whose agent refuses its parameters on a node (`validate-all`)",
+    basis: "observed",
     severity: "warning",
     trait: "cannot-run",
-    effect: say("validation-fails.effect"),
-    next: say("validation-fails.next"),
     *find({ reports }) {
       const all = reports.flatMap(({ node, invalid }) =>
         invalid.map((each) => ({ ...each, node })),
@@ -100,10 +97,9 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "service-config-broken",
     title: "a configuration file that haproxy or Apache refuses on a node",
+    basis: "observed",
     severity: "warning",
     trait: "cannot-run",
-    effect: say("service-config-broken.effect"),
-    next: say("service-config-broken.next"),
     *find({ reports }) {
       const all = reports.flatMap(({ node, brokenConfigs }) =>
         brokenConfigs.map((each) => ({ ...each, node })),
@@ -119,9 +115,8 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "not-validated",
     title: "a node that could not validate all resources in time",
+    basis: "observed",
     severity: "notice",
-    effect: say("not-validated.effect"),
-    next: say("not-validated.next"),
     find: ({ reports }) =>
       reports
         .filter(({ unvalidated }) => unvalidated.length > 0)
@@ -136,9 +131,8 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "enabled-at-boot",
     title: "a service that systemd also starts at boot",
+    basis: "observed",
     severity: "warning",
-    effect: say("enabled-at-boot.effect"),
-    next: say("enabled-at-boot.next"),
     *find({ services, reports }) {
       const uses = services.flatMap((service) =>
         unitsOf(service).map((unit) => ({ unit, service })),
@@ -167,9 +161,8 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "capacity",
     title: "a resource that needs more capacity than a node has",
+    basis: "computed",
     severity: "warning",
-    effect: say("capacity.effect"),
-    next: say("capacity.next"),
     *find({ working, services }) {
       if (working.config.placementStrategy === "default") return;
       for (const { id, wanted, resource, possible } of services) {
@@ -195,9 +188,8 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "utilization-ignored",
     title: "utilization that the placement strategy ignores",
+    basis: "computed",
     severity: "warning",
-    effect: say("utilization-ignored.effect"),
-    next: say("utilization-ignored.next"),
     *find({ working, services, members }) {
       const resources = idsOf(services.filter(({ resource }) => resource.utilization.size > 0));
       const isMeant = resources.length > 0 && members.some((node) => node.utilization.size > 0);

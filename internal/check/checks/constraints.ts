@@ -20,9 +20,8 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "address-alone",
     title: "a floating address that nothing ties to a service",
+    basis: "guessed",
     severity: "notice",
-    effect: say("address-alone.effect"),
-    next: say("address-alone.next"),
     *find({ services, working }) {
       const tied = new Set(
         working.colocations.flatMap(({ dependent, primary }) => [
@@ -53,9 +52,8 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "colocation-without-order",
     title: "a resource that must run with an address or storage, and may start before it",
-    severity: "warning",
-    effect: say("colocation-without-order.effect"),
-    next: say("colocation-without-order.next"),
+    basis: "guessed",
+    severity: "notice",
     *find({ working }) {
       const successors = successorsIn(working);
       for (const { dependent, primary, primaryRole } of mandatory(working)) {
@@ -79,9 +77,8 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "clone-follows-one",
     title: "a clone that is colocated with a single resource",
+    basis: "computed",
     severity: "warning",
-    effect: say("clone-follows-one.effect"),
-    next: say("clone-follows-one.next"),
     find: ({ working }) =>
       mandatory(working)
         .filter(({ dependent, dependentRole, primary }) => {
@@ -104,9 +101,8 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "colocation-misses-role",
     title: "a colocation with a promotable clone that does not name its promoted role",
-    severity: "warning",
-    effect: say("colocation-misses-role.effect"),
-    next: say("colocation-misses-role.next"),
+    basis: "guessed",
+    severity: "notice",
     find: ({ working }) =>
       working.colocations
         .filter(({ explicit, score, dependent, dependentRole, primary }) => {
@@ -144,9 +140,8 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "role-never-settles",
     title: "a resource beside a replica whose stickiness draws the promoted role after it",
+    basis: "computed",
     severity: "critical",
-    effect: say("role-never-settles.effect"),
-    next: say("role-never-settles.next"),
     *find({ working, options }) {
       const suspects = working.colocations.filter(
         ({ score, dependent, primaryRole }) =>

@@ -9,10 +9,9 @@ export const DAEMON_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "daemon-outdated",
     title: "a daemon that was not restarted after an upgrade",
+    basis: "observed",
     severity: "warning",
     trait: "incidental",
-    effect: say("daemon-outdated.effect"),
-    next: say("daemon-outdated.next"),
     *find({ reports }) {
       for (const { node, version, daemons = [] } of reports) {
         const old = daemons.filter((each) => each.version !== null && each.version !== version);
@@ -29,9 +28,8 @@ export const DAEMON_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "selinux-domain",
     title: "a daemon in the wrong SELinux domain",
+    basis: "observed",
     severity: "warning",
-    effect: say("selinux-domain.effect"),
-    next: say("selinux-domain.next"),
     *find({ reports }) {
       for (const { node, daemons = [] } of reports) {
         const wrong = daemons.filter(({ domain }) => domain !== null && domain !== CLUSTER_DOMAIN);

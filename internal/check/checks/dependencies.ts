@@ -13,9 +13,8 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "storage-elsewhere",
     title: "a resource that needs storage, and can end up on another node",
-    severity: "warning",
-    effect: say("storage-elsewhere.effect"),
-    next: say("storage-elsewhere.next"),
+    basis: "guessed",
+    severity: "notice",
     *find(cluster) {
       const apart = [...pathUses(cluster.services), ...orderedAfterStorage(cluster)].filter(
         ({ user, providers }) =>
@@ -42,9 +41,8 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "storage-too-late",
     title: "a resource that may start before the storage that its parameters name",
-    severity: "warning",
-    effect: say("storage-too-late.effect"),
-    next: say("storage-too-late.next"),
+    basis: "guessed",
+    severity: "notice",
     *find({ services, relations }) {
       const early = pathUses(services).filter(
         ({ user, providers }) =>
@@ -65,9 +63,8 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "order-misses-promotion",
     title: "a resource that needs promoted storage, and waits only for its start",
-    severity: "warning",
-    effect: say("order-misses-promotion.effect"),
-    next: say("order-misses-promotion.next"),
+    basis: "guessed",
+    severity: "notice",
     *find({ working, relations }) {
       for (const { dependent, primary, primaryRole, score } of working.colocations) {
         const storage = primitivesOf(primary).find(isStorage)?.xml.id;
@@ -94,9 +91,8 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "not-promotable",
     title: "a constraint on the promoted role of a resource that is not promotable",
+    basis: "computed",
     severity: "warning",
-    effect: say("not-promotable.effect"),
-    next: say("not-promotable.next"),
     find: ({ working, relations }) =>
       [
         ...new Set([
@@ -118,9 +114,8 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "probed-needlessly",
     title: "a node that may run no service, and is still probed for them",
+    basis: "guessed",
     severity: "notice",
-    effect: say("probed-needlessly.effect"),
-    next: say("probed-needlessly.next"),
     *find({ members, services, agents }) {
       const all = services.filter(
         ({ resource }) => !resource.fenceDevice && resource.provider !== "pacemaker",

@@ -24,10 +24,9 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
   {
     id: "no-failover",
     title: "a node whose loss leaves a service down",
+    basis: "computed",
     severity: "critical",
     trait: "one-failure",
-    effect: say("no-failover.effect"),
-    next: say("no-failover.next"),
     *find({ cluster, failure, after, warnings }) {
       const { kind, subject } = failure;
       const lost = failure.lost.filter((id) => !belongsTo(cluster, id, subject));
@@ -71,10 +70,9 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
   {
     id: "split-runs-twice",
     title: "a link whose loss runs a service twice",
+    basis: "computed",
     severity: "critical",
     trait: "one-failure",
-    effect: say("split-runs-twice.effect"),
-    next: say("split-runs-twice.next"),
     limit: 1,
     *find({ failure: { subject, twice } }) {
       if (twice.length === 0) return;
@@ -90,10 +88,9 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
   {
     id: "single-point-of-failure",
     title: "a fence device or arbitrator whose loss stops a service",
+    basis: "computed",
     severity: "critical",
     trait: "one-failure",
-    effect: say("single-point-of-failure.effect"),
-    next: say("single-point-of-failure.next"),
     *find({ failure: { kind, subject, lost } }) {
       if ((kind !== "fence-device" && kind !== "arbitrator") || lost.length === 0) return;
       const values = { subject, lost: nameList(lost) };

@@ -22,9 +22,8 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-device-fails",
     title: "a fence device that does not answer another node",
+    basis: "observed",
     severity: "warning",
-    effect: say("fence-device-fails.effect"),
-    next: say("fence-device-fails.next"),
     *find(cluster) {
       for (const [id, answers] of answersBy(cluster, ({ answer }) => answer === "failed")) {
         const nodes = [...new Set(answers.map(({ node }) => node))];
@@ -47,10 +46,9 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-device-slow",
     title: "a fence device that does not answer within the check's time",
+    basis: "observed",
     severity: "warning",
     trait: "incidental",
-    effect: say("fence-device-slow.effect"),
-    next: say("fence-device-slow.next"),
     *find(cluster) {
       for (const [id, answers] of answersBy(cluster, ({ answer }) => answer === "late")) {
         const nodes = [...new Set(answers.map(({ node }) => node))];
@@ -67,9 +65,8 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-plug-unknown",
     title: "a node whose plug the fence device does not know",
+    basis: "observed",
     severity: "critical",
-    effect: say("fence-plug-unknown.effect"),
-    next: say("fence-plug-unknown.next"),
     *find(cluster) {
       const bare = unanswered(cluster);
       const isMeant = ({ answer, target, reason }: Answer): boolean =>
@@ -92,9 +89,8 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-plug-off",
     title: "a running node whose plug the fence device reports as off",
+    basis: "observed",
     severity: "critical",
-    effect: say("fence-plug-off.effect"),
-    next: say("fence-plug-off.next"),
     *find(cluster) {
       const isUp = (name: string): boolean =>
         cluster.working.nodesByName.get(name)?.online === true &&
@@ -115,9 +111,8 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-device-dummy",
     title: "a fence agent for tests, or one that needs the target's help",
+    basis: "computed",
     severity: "critical",
-    effect: say("fence-device-dummy.effect"),
-    next: say("fence-device-dummy.next"),
     find: ({ fencing }) =>
       fencing.clusterDevices
         .filter(({ agent }) => /^(fence_|external\/)?(dummy(_\w+)?|null|ssh)$/.test(agent))
@@ -130,9 +125,8 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-method-cycle",
     title: "a fence device with `method=cycle`",
+    basis: "computed",
     severity: "warning",
-    effect: say("fence-method-cycle.effect"),
-    next: say("fence-method-cycle.next"),
     find: ({ fencing }) =>
       fencing.clusterDevices
         .filter(
@@ -149,9 +143,8 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-timeout",
     title: "a fencing that needs longer than its timeout",
+    basis: "computed",
     severity: "critical",
-    effect: say("fence-timeout.effect"),
-    next: say("fence-timeout.next"),
     *find(cluster) {
       const { config } = cluster.working;
       for (const device of config.fencingEnabled ? cluster.fencing.clusterDevices : []) {
@@ -180,9 +173,8 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "quorum-ignored",
     title: "`no-quorum-policy=ignore` with three nodes or more",
+    basis: "computed",
     severity: "warning",
-    effect: say("quorum-ignored.effect"),
-    next: say("quorum-ignored.next"),
     *find({ working, members }) {
       if (members.length < 3 || working.properties.get("no-quorum-policy") !== "ignore") return;
       yield {
@@ -194,6 +186,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "pair-without-delay",
     title: "two nodes with neither a fencing delay nor a third vote",
+    basis: "computed",
     severity: "warning",
     effect: "",
     next: say("pair-without-delay.next"),

@@ -17,9 +17,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "starts-without-fencing",
     title: "a resource that does not wait for fencing",
+    basis: "computed",
     severity: "warning",
-    effect: say("starts-without-fencing.effect"),
-    next: say("starts-without-fencing.next"),
     limit: 1,
     find: (cluster) =>
       each(
@@ -43,9 +42,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-disks-only",
     title: "fence devices that only block access to disks",
+    basis: "computed",
     severity: "notice",
-    effect: say("fence-disks-only.effect"),
-    next: say("fence-disks-only.next"),
     limit: 8,
     find: ({ fencing: { clusterDevices: devices } }) =>
       devices.length > 0 && devices.every(({ agent }) => onlyBlocksDisks(agent))
@@ -55,18 +53,16 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "quick-detection",
     title: "quick detection of lost nodes",
+    basis: "computed",
     severity: "notice",
-    effect: say("quick-detection.effect"),
-    next: say("quick-detection.next"),
     limit: 14,
     find: ({ conf }) => (conf?.quickDetection ? ["corosync.conf has muster_quick_detection"] : []),
   },
   {
     id: "failure-expires-early",
     title: "a `failure-timeout` that is shorter than the resource's own operations",
+    basis: "computed",
     severity: "notice",
-    effect: say("failure-expires-early.effect"),
-    next: say("failure-expires-early.next"),
     limit: 15,
     find: (cluster) =>
       each(
@@ -83,9 +79,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "unit-after-cluster",
     title: "a unit that systemd stops before the cluster",
+    basis: "observed",
     severity: "notice",
-    effect: say("unit-after-cluster.effect"),
-    next: say("unit-after-cluster.next"),
     limit: 19,
     find: (cluster) =>
       each(
@@ -103,9 +98,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "long-start-delay",
     title: "a monitor with a long `start-delay`",
+    basis: "computed",
     severity: "warning",
-    effect: say("long-start-delay.effect"),
-    next: say("long-start-delay.next"),
     limit: 20,
     find: (cluster) =>
       each(
@@ -120,9 +114,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "on-fail-default",
     title: "`on-fail` in the operation defaults, beside promotable clones or remote nodes",
+    basis: "computed",
     severity: "warning",
-    effect: say("on-fail-default.effect"),
-    next: say("on-fail-default.next"),
     limit: 47,
     *find({ working, services }) {
       const pairs =
@@ -144,9 +137,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "demote-stops-clone",
     title: "a promotable clone with `on-fail=stop` for its demotion",
+    basis: "computed",
     severity: "warning",
-    effect: say("demote-stops-clone.effect"),
-    next: say("demote-stops-clone.next"),
     limit: 22,
     find: (cluster) =>
       each(
@@ -160,9 +152,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "no-startup-probes",
     title: "`enable-startup-probes=false`",
+    basis: "computed",
     severity: "warning",
-    effect: say("no-startup-probes.effect"),
-    next: say("no-startup-probes.next"),
     limit: 23,
     find: ({ working }) =>
       working.config.startupProbes
@@ -177,9 +168,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "tie-breaker-without-waiting",
     title: "a tie breaker that the losing side can win too",
+    basis: "computed",
     severity: "warning",
-    effect: say("tie-breaker-without-waiting.effect"),
-    next: say("tie-breaker-without-waiting.next"),
     limit: 28,
     *find({ conf }) {
       if (conf === null) return;
@@ -195,9 +185,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "ring-without-key",
     title: "cluster traffic that is not authenticated",
+    basis: "computed",
     severity: "notice",
-    effect: say("ring-without-key.effect"),
-    next: say("ring-without-key.next"),
     limit: 30,
     find: ({ conf }) =>
       conf !== null &&
@@ -209,9 +198,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "connection-pinned",
     title: "a remote node that fewer than two cluster nodes may connect to",
+    basis: "computed",
     severity: "warning",
-    effect: say("connection-pinned.effect"),
-    next: say("connection-pinned.next"),
     limit: 34,
     find: (cluster) =>
       each(
@@ -225,9 +213,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "remote-freeze",
     title: "`no-quorum-policy=freeze` with remote nodes",
+    basis: "computed",
     severity: "warning",
-    effect: say("remote-freeze.effect"),
-    next: say("remote-freeze.next"),
     limit: 56,
     *find({ working }) {
       const nodes = namesOf(working.nodes.filter(({ isBareRemote }) => isBareRemote));
@@ -242,9 +229,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "single-replica",
     title: "a bundle with one replica whose resource has no `failure-timeout`",
+    basis: "computed",
     severity: "notice",
-    effect: say("single-replica.effect"),
-    next: say("single-replica.next"),
     limit: 74,
     find: ({ working }) =>
       working.resources
@@ -263,9 +249,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "sbd-ignores-quorum",
     title: "`no-quorum-policy=ignore` with SBD disks",
+    basis: "computed",
     severity: "warning",
-    effect: say("sbd-ignores-quorum.effect"),
-    next: say("sbd-ignores-quorum.next"),
     limit: 93,
     find: ({ working, fencing }) =>
       working.properties.get("no-quorum-policy") === "ignore" &&

@@ -12,9 +12,8 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "missing-on-node",
     title: "a file, device, user or interface that a resource needs, and only some nodes have",
-    severity: "warning",
-    effect: say("missing-on-node.effect"),
-    next: say("missing-on-node.next"),
+    basis: "guessed",
+    severity: "notice",
     *find(cluster) {
       const told = new Set<Service>();
       for (const { service, need, answers } of answered(cluster)) {
@@ -45,9 +44,8 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "user-id-differs",
     title: "a service on shared storage whose user has different ids on the nodes",
-    severity: "warning",
-    effect: say("user-id-differs.effect"),
-    next: say("user-id-differs.next"),
+    basis: "guessed",
+    severity: "notice",
     *find(cluster) {
       for (const {
         service: { id, resource },
@@ -72,10 +70,9 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "service-file-differs",
     title: "a service's configuration file that differs between its nodes",
+    basis: "observed",
     severity: "warning",
     trait: "incidental",
-    effect: say("service-file-differs.effect"),
-    next: say("service-file-differs.next"),
     *find(cluster) {
       for (const service of cluster.services) {
         const { id } = service;
@@ -98,9 +95,8 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
     id: "set-up-at-boot",
     title:
       "a mount, volume group, export, address or virtual machine that a node also sets up at boot",
+    basis: "observed",
     severity: "warning",
-    effect: say("set-up-at-boot.effect"),
-    next: say("set-up-at-boot.next"),
     *find({ reports }) {
       const all = reports.flatMap(({ node, rivals = [] }) =>
         rivals.map((each) => ({ ...each, node })),

@@ -19,6 +19,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "node-silent",
     title: "a node that is online, and does not answer the check",
+    basis: "observed",
     severity: "warning",
     trait: "incomplete",
     effect: NOT_CHECKED,
@@ -32,6 +33,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "node-unauthorized",
     title: "a node that this one is not authenticated to",
+    basis: "observed",
     severity: "warning",
     trait: "incomplete",
     effect: NOT_CHECKED,
@@ -45,6 +47,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "node-older",
     title: "a node with an older muster, or with Pacemaker",
+    basis: "observed",
     severity: "warning",
     trait: "incidental",
     effect: NOT_CHECKED,
@@ -57,10 +60,9 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "version-differs",
     title: "different versions of muster",
+    basis: "observed",
     severity: "warning",
     trait: "incidental",
-    effect: say("version-differs.effect"),
-    next: say("version-differs.next"),
     *find({ reports }) {
       const { odd } = outliers(reports, ({ version }) => version);
       const detail = reports.map(({ node, version }) => `${node}: ${version}`).join(", ");
@@ -71,9 +73,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "conf-differs",
     title: "a corosync.conf that differs between the nodes",
+    basis: "observed",
     severity: "warning",
-    effect: say("conf-differs.effect"),
-    next: say("conf-differs.next"),
     limit: 13,
     find: (cluster) =>
       differing(cluster, "/etc/corosync/corosync.conf", {
@@ -83,9 +84,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "key-differs",
     title: "a key that is missing or differs between the nodes",
+    basis: "observed",
     severity: "critical",
-    effect: say("key-differs.effect"),
-    next: say("key-differs.next"),
     find: (cluster) => [
       ...differing(cluster, "/etc/corosync/authkey", { subject: "corosync" }),
       ...(cluster.working.haveRemoteNodes
@@ -96,9 +96,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "sbd-differs",
     title: "SBD disks that differ between the nodes",
+    basis: "observed",
     severity: "critical",
-    effect: say("sbd-differs.effect"),
-    next: say("sbd-differs.next"),
     *find(cluster) {
       // A disk can have another path on each node.
       const reports = ofMembers(cluster);
@@ -118,9 +117,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "clock-differs",
     title: "clocks that differ by more than two seconds",
+    basis: "observed",
     severity: "warning",
-    effect: say("clock-differs.effect"),
-    next: say("clock-differs.next"),
     find: ({ reports }) =>
       reports
         .filter(({ skewMs }) => Math.abs(skewMs) > MOST_SKEW_MS)
@@ -136,9 +134,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "address-differs",
     title: "a name in corosync.conf that does not resolve to the same address on all nodes",
+    basis: "observed",
     severity: "critical",
-    effect: say("address-differs.effect"),
-    next: say("address-differs.next"),
     *find(cluster) {
       const reports = ofMembers(cluster);
       for (const name of new Set(reports.flatMap(({ addresses }) => Object.keys(addresses)))) {
@@ -160,6 +157,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "address-loopback",
     title: "a node whose address in corosync.conf is a loopback address, unlike the others'",
+    basis: "computed",
     severity: "critical",
     effect: say("address-differs.effect"),
     next: say("address-loopback.next"),
@@ -171,9 +169,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "address-needs-dns",
     title: "a name in corosync.conf that only the DNS knows",
+    basis: "observed",
     severity: "warning",
-    effect: say("address-needs-dns.effect"),
-    next: say("address-needs-dns.next"),
     *find(cluster) {
       const reports = ofMembers(cluster).filter(({ dnsNames = [] }) => dnsNames.length > 0);
       const names = [...new Set(reports.flatMap(({ dnsNames = [] }) => dnsNames))];
@@ -188,9 +185,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "hostname-differs",
     title: "a node whose host name is not its name in the cluster",
+    basis: "observed",
     severity: "notice",
-    effect: say("hostname-differs.effect"),
-    next: say("hostname-differs.next"),
     find: (cluster) =>
       ofMembers(cluster)
         .filter(({ node, hostname }) => shortName(node) !== shortName(hostname))
@@ -204,9 +200,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "paf-at-boot",
     title: "a node that starts the cluster at boot, although PAF cannot stop a crashed primary",
+    basis: "observed",
     severity: "warning",
-    effect: say("paf-at-boot.effect"),
-    next: say("paf-at-boot.next"),
     *find(cluster) {
       const nodes = ofMembers(cluster)
         .filter(({ units }) => units["pacemaker.service"]?.enabled)
@@ -222,9 +217,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "not-at-boot",
     title: "a node that does not start the cluster at boot",
+    basis: "observed",
     severity: "warning",
-    effect: say("not-at-boot.effect"),
-    next: say("not-at-boot.next"),
     *find(cluster) {
       if (usesPaf(cluster)) return;
       const lacking = (reports: Survey["reports"], unit: string): string[] =>
@@ -259,18 +253,16 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "one-link",
     title: "only one network between the nodes",
+    basis: "computed",
     severity: "notice",
-    effect: say("one-link.effect"),
-    next: say("one-link.next"),
     find: ({ conf }) =>
       conf?.links.length === 1 && usesNetwork(conf) ? [{ text: say("one-link.text") }] : [],
   },
   {
     id: "disk-space",
     title: "a nearly full disk under the cluster's files",
+    basis: "observed",
     severity: "warning",
-    effect: say("disk-space.effect"),
-    next: say("disk-space.next"),
     *find({ reports }) {
       for (const { node, disks } of reports) {
         const full = disks.filter(isNearlyFull);
@@ -292,9 +284,8 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "volume-space",
     title: "a nearly full file system that the cluster has mounted",
+    basis: "observed",
     severity: "warning",
-    effect: say("volume-space.effect"),
-    next: say("volume-space.next"),
     *find({ reports }) {
       const full = reports.flatMap(({ node, volumes }) =>
         volumes.filter(isNearlyFull).map((each) => ({ ...each, node })),

@@ -28,9 +28,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-plug-shared",
     title: "one management board or plug that is configured for several nodes",
+    basis: "computed",
     severity: "critical",
-    effect: say("fence-plug-shared.effect"),
-    next: say("fence-plug-shared.next"),
     *find({ fencing, working }) {
       const uses = fencing.clusterDevices.flatMap((device) =>
         namesOf(working.nodes)
@@ -56,9 +55,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "address-of-node",
     title: "a floating address or a fence device with a node's own address",
+    basis: "computed",
     severity: "critical",
-    effect: say("address-of-node.effect"),
-    next: say("address-of-node.next"),
     *find({ services, conf, reports }) {
       const written = conf?.nodes.flatMap(({ addresses }) => [...addresses.values()]) ?? [];
       const own = written
@@ -81,9 +79,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "configured-twice",
     title: "one address, device or unit under two resources",
-    severity: "warning",
-    effect: say("configured-twice.effect"),
-    next: say("configured-twice.next"),
+    basis: "guessed",
+    severity: "notice",
     *find({ services }) {
       for (const [claim, twins] of Map.groupBy(
         services.filter(({ wanted }) => wanted),
@@ -110,9 +107,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "clone-not-shareable",
     title: "a clone of an address or a file system that only one node may have",
-    severity: "warning",
-    effect: say("clone-not-shareable.effect"),
-    next: say("clone-not-shareable.next"),
+    basis: "guessed",
+    severity: "notice",
     find: ({ services }) =>
       services
         .filter(
@@ -131,9 +127,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "no-notify",
     title: "a replicated resource whose agent needs `notify=true`",
-    severity: "warning",
-    effect: say("no-notify.effect"),
-    next: say("no-notify.next"),
+    basis: "guessed",
+    severity: "notice",
     find: ({ services }) =>
       services
         .filter(
@@ -154,9 +149,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "node-list-differs",
     title: "a database whose list of nodes lacks one on which it may run",
-    severity: "warning",
-    effect: say("node-list-differs.effect"),
-    next: say("node-list-differs.next"),
+    basis: "guessed",
+    severity: "notice",
     *find({ services }) {
       for (const service of services.filter(
         ({ wanted, resource }) => wanted && resource.top().promotable,

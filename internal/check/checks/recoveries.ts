@@ -20,9 +20,8 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
   {
     id: "needless-restart",
     title: "a resource that restarts on healthy nodes when another node returns",
+    basis: "computed",
     severity: "warning",
-    effect: say("needless-restart.effect"),
-    next: say("needless-restart.next"),
     *find({ cluster, simulator }) {
       // Without an order constraint, nothing is restarted for the sake of another node.
       if (!cluster.relations.orders.some(({ first }) => first.top().isClone)) return;
@@ -68,9 +67,8 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
   {
     id: "cold-start-fails",
     title: "a service that runs now, and would not start after a stop of all nodes",
+    basis: "computed",
     severity: "warning",
-    effect: say("cold-start-fails.effect"),
-    next: say("cold-start-fails.next"),
     *find({ cluster, simulator }) {
       const { members, services, working } = cluster;
       // Tickets and the attributes of remote nodes come from outside.
@@ -95,9 +93,8 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
   {
     id: "failure-is-final",
     title: "a resource whose next failure leaves a service down",
+    basis: "computed",
     severity: "warning",
-    effect: say("failure-is-final.effect"),
-    next: say("failure-is-final.next"),
     *find({ cluster, simulator }) {
       const { services, working, members } = cluster;
       if (members.some(({ available }) => !available)) return;

@@ -22,9 +22,8 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "no-stickiness",
     title: "resources without stickiness",
+    basis: "computed",
     severity: "warning",
-    effect: say("no-stickiness.effect"),
-    next: say("no-stickiness.next"),
     *find(cluster) {
       const resources = idsOf(
         applications(cluster).filter(
@@ -45,9 +44,8 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "failures-never-expire",
     title: "a low `migration-threshold` without a `failure-timeout`",
+    basis: "computed",
     severity: "notice",
-    effect: say("failures-never-expire.effect"),
-    next: say("failures-never-expire.next"),
     *find(cluster) {
       // A database that has failed is meant to stay down until somebody has looked at it.
       const resources = idsOf(
@@ -71,10 +69,9 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "no-monitor",
     title: "a resource without a monitor",
+    basis: "computed",
     severity: "warning",
     trait: "unnoticed",
-    effect: say("no-monitor.effect"),
-    next: say("no-monitor.next"),
     find: ({ services }) =>
       services
         .filter((service) => service.wanted && monitorRoles(service).length === 0)
@@ -95,10 +92,9 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "no-promoted-monitor",
     title: "a promotable resource without a monitor for the promoted role",
+    basis: "computed",
     severity: "warning",
     trait: "unnoticed",
-    effect: say("no-promoted-monitor.effect"),
-    next: say("no-promoted-monitor.next"),
     *find({ services, state }) {
       // While it is promoted, the overview says so.
       const told = idsOf(
@@ -121,10 +117,9 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "timeout-tight",
     title: "an operation that has taken most of its timeout",
+    basis: "observed",
     severity: "warning",
     trait: "incidental",
-    effect: say("timeout-tight.effect"),
-    next: say("timeout-tight.next"),
     *find({ working, services }) {
       const results = statesOf(working.cib)
         .flatMap((state) => historiesOf(state))
@@ -164,9 +159,8 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "stop-timeout-short",
     title: "a stop timeout of less than ten seconds",
+    basis: "computed",
     severity: "warning",
-    effect: say("stop-timeout-short.effect"),
-    next: say("stop-timeout-short.next"),
     *find({ working, services }) {
       for (const service of services) {
         const { id, resource } = service;
@@ -185,10 +179,9 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "no-alert",
     title: "a cluster without an alert",
+    basis: "computed",
     severity: "notice",
     trait: "unnoticed",
-    effect: say("no-alert.effect"),
-    next: say("no-alert.next"),
     *find(cluster) {
       const alerts =
         cluster.working.cib.first("configuration")?.first("alerts")?.elements("alert") ?? [];
@@ -202,10 +195,9 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "alert-agent-missing",
     title: "an alert agent that is missing on a node",
+    basis: "observed",
     severity: "warning",
     trait: "unnoticed",
-    effect: say("alert-agent-missing.effect"),
-    next: say("alert-agent-missing.next"),
     *find({ reports }) {
       for (const path of new Set(reports.flatMap(({ missingAlerts }) => missingAlerts))) {
         const nodes = reports
@@ -223,10 +215,9 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "alert-recipient",
     title: "a recipient of the built-in alert that is neither a mail address nor a web address",
+    basis: "computed",
     severity: "warning",
     trait: "unnoticed",
-    effect: say("alert-recipient.effect"),
-    next: say("alert-recipient.next"),
     // The value is not shown, because the path of a webhook is a secret.
     find: (cluster) =>
       recipientsOf(cluster)
@@ -236,10 +227,9 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "alert-cannot-mail",
     title: "a node without a mail command, while the built-in alert has to send mail",
+    basis: "observed",
     severity: "warning",
     trait: "unnoticed",
-    effect: say("alert-cannot-mail.effect"),
-    next: say("alert-cannot-mail.next"),
     *find(cluster) {
       if (!recipientsOf(cluster).some(({ recipient }) => mailAddress(recipient) !== null)) return;
       const nodes = namesOf(cluster.members).filter((name) =>
@@ -254,17 +244,15 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "likely-mistake",
     title:
       "a misspelt or misplaced setting ([examples](commands.md#a-setting-that-is-valid-but-probably-wrong))",
+    basis: "computed",
     severity: "warning",
-    effect: say("likely-mistake.effect"),
-    next: say("likely-mistake.next"),
     find: ({ working }) => likelyMistakes(working.cib),
   },
   {
     id: "configuration-error",
     title: "a part of the configuration that the scheduler ignores",
+    basis: "computed",
     severity: "warning",
-    effect: say("configuration-error.effect"),
-    next: say("configuration-error.next"),
     find: ({ working }) =>
       working.messages
         .filter(

@@ -36,9 +36,8 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "watchdog-does-not-fire",
     title: "a watchdog that has failed its test, or is of a kind that resets nothing",
+    basis: "observed",
     severity: "critical",
-    effect: say("watchdog-does-not-fire.effect"),
-    next: say("watchdog-does-not-fire.next"),
     *find(cluster) {
       for (const each of watched(cluster)) {
         const [node, proof] = [each.name, proofOf(each)];
@@ -55,9 +54,8 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "watchdog-wait-short",
     title: "a stonith-watchdog-timeout that does not cover a watchdog's measured time",
+    basis: "computed",
     severity: "warning",
-    effect: say("watchdog-wait-short.effect"),
-    next: say("watchdog-wait-short.next"),
     *find(cluster) {
       const { working } = cluster;
       const slowestMs = Math.max(0, ...watched(cluster).map((node) => Number(proofOf(node)) || 0));
@@ -79,9 +77,8 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "watchdog-unproven",
     title: "a watchdog that has never been seen to reset its machine",
+    basis: "observed",
     severity: "notice",
-    effect: say("watchdog-unproven.effect"),
-    next: say("watchdog-unproven.next"),
     *find(cluster) {
       const nodes = namesOf(watched(cluster).filter((node) => proofOf(node) === null));
       if (nodes.length > 0)
@@ -95,9 +92,8 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "watchdog-without-lease",
     title: "watchdogs that also reset idle nodes when quorum is lost",
+    basis: "computed",
     severity: "notice",
-    effect: say("watchdog-without-lease.effect"),
-    next: say("watchdog-without-lease.next"),
     *find(cluster) {
       const { cib, now } = cluster.working;
       if (watched(cluster).every(({ attributes }) => attributes.has(LEASE_ATTRIBUTE))) return;
@@ -112,9 +108,8 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "watchdog-waits-for-arbitrator",
     title: "a quorum device whose long sync_timeout delays every fencing by watchdog",
+    basis: "computed",
     severity: "notice",
-    effect: say("watchdog-waits-for-arbitrator.effect"),
-    next: say("watchdog-waits-for-arbitrator.next"),
     *find(cluster) {
       const { consensusMs, deviceSyncMs } = timersFor(cluster);
       const neededMs = neededSyncMs(consensusMs);
