@@ -1,6 +1,7 @@
 /** `muster alert send`: one look at the cluster. The engine runs it on the DC, and again after any exit code but 0. */
 import {
   alarmOf,
+  gravestOf,
   kindOf,
   needsReason,
   type Reason,
@@ -13,10 +14,9 @@ import { readCib, readOverview } from "../../internal/command-support/cluster/mo
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { keepChecked } from "../../internal/command-support/status/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
-import { say } from "../../internal/messages/mod.ts";
 import type { Look, LookAnswer } from "../../internal/node/mod.ts";
 import type { Finding, Overview } from "../../internal/status/mod.ts";
-import { type Incident, withSentences } from "../../internal/timeline/mod.ts";
+import { incidentsToTell } from "./incidents.ts";
 
 /** An engine of 0.3.0 that still runs after an upgrade gives no more than the period and the faults. */
 const PLAIN_LOOK: Look = {
@@ -43,11 +43,12 @@ export async function send(env: NodeJS.ProcessEnv): Promise<number> {
   };
   if (look.heartbeat) return end(await sendHeartbeat(address, look.options), {});
   const overview = await readOverview();
-  const incidents = await incidentsToTell(overview.seenFrom, env, look);
+  const { incidents, unheard } = await incidentsToTell(overview, env, look);
   const { nowMs, localOffset } = localNow();
   const { memory, soon, ...changes } = alarmOf(overview, {
     ...look,
-    hasIncident: incidents.length > 0,
+    incident: gravestOf(incidents)?.cause,
+    unheard,
     nowMs,
   });
   const news = { ...changes, incidents };
@@ -78,26 +79,4 @@ async function reasonsToTell(
     errOut(`cannot tell why ${down[0]!.subject} is down: ${(error as Error).message}\n`);
     return [];
   }
-}
-
-async function incidentsToTell(
-  node: string,
-  env: NodeJS.ProcessEnv,
-  { withoutFiles }: Look,
-): Promise<Incident[]> {
-  const [sinceMs, untilMs] = [Number(env["MUSTER_ALERT_SINCE"]), Number(env["MUSTER_ALERT_UNTIL"])];
-  if (sinceMs < untilMs && !withoutFiles) {
-    const incidents = await (
-      await import("../../internal/command-support/incident/mod.ts")
-    ).readIncidents(node, sinceMs, untilMs);
-    if (incidents?.length) return incidents;
-  }
-  // On a full or hung disk, only the engine's own list of faults is left.
-  const [cause, ...events] = (env["MUSTER_ALERT_FAULTS"] ?? "")
-    .split("\n")
-    .filter(Boolean)
-    .map((text) => say("english", { text }));
-  return cause === undefined
-    ? []
-    : [withSentences({ atMs: sinceMs, absences: [], messages: { cause, events, remedy: [] } })];
 }

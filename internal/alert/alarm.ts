@@ -4,14 +4,15 @@ import { z } from "zod";
 import { replicationOf } from "../forecast/mod.ts";
 import type { Look } from "../node/mod.ts";
 import { type Finding, type FindingKind, isOfCheck, type Overview, partOf } from "../status/mod.ts";
+import { Unheard } from "./unheard.ts";
 
 /** A change counts when a second look finds it at least this much later. */
 const LASTING_MS = 10_000;
 /** A problem that returns within this time is flapping. It is then over only after so long without it. */
 const FLAPPING_MS = 600_000;
 /** A recovery says how the cluster is now, so it waits this much longer for a current result of `muster check`. */
-const CHECK_MS = 120_000;
-/** After a reboot or a standby, a replica may need this long to catch up. */
+const CHECK_MS = 30_000;
+/** A node that has left in order gets this long to return. After that, or a standby, a replica gets as long to catch up. */
 const CATCH_UP_MS = 600_000;
 const MOST_PROBLEMS = 150;
 
@@ -38,9 +39,11 @@ const OF_RESOURCE = kinds(
   "under-way",
   "failed-before",
 );
+const AWAY = kinds("offline", "joining");
 /** Only an administrator causes these, or they pass by themselves. */
 const NEVER_NEWS = kinds(
   "no-dc",
+  "own-turn",
   "stop-all",
   "maintenance-mode",
   "fencing-off",
@@ -59,9 +62,7 @@ const NEVER_NEWS = kinds(
 );
 /** Without an incident, these come from an order, or are left from an earlier incident. */
 const NEWS_WITH_INCIDENT = kinds(
-  "offline",
   "disconnected",
-  "joining",
   "being-fenced",
   "under-way",
   "failed-before",
@@ -87,23 +88,33 @@ const Problem = z.object({
 type Problem = z.infer<typeof Problem>;
 
 /** `explained`: an order or an incident accounts for what the next complete look finds anew. */
-const Memory = z.object({ explained: z.boolean(), problems: z.array(Problem) });
+const Memory = z.object({
+  explained: z.boolean(),
+  problems: z.array(Problem),
+  unheard: Unheard.optional(),
+});
 
 export interface Alarm {
   /** The findings that are new or have become worse. */
   worse: Finding[];
-  /** What is over, once all that was told is, or once the services run again. */
+  /** What was told, and is over or has become less grave. */
   over: { text: string; returns: number }[];
   /** For the next look, if the message is delivered. */
   memory: string;
-  /** A change waits for a second look. */
+  /** A change waits for a second look, or a problem for its end. */
   soon: boolean;
 }
 
-type Occasion = Pick<Look, "memory" | "ordered" | "busy"> & { hasIncident: boolean; nowMs: number };
+interface Occasion extends Pick<Look, "memory" | "ordered" | "busy"> {
+  /** The cause of the incident that this look tells, if it tells one. */
+  incident?: string | undefined;
+  unheard?: Unheard | undefined;
+  nowMs: number;
+}
 
 export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
-  const { hasIncident, busy, nowMs } = occasion;
+  const { incident, unheard, busy, nowMs } = occasion;
+  const hasIncident = incident !== undefined;
   const memory = recall(occasion.memory);
   const explained = memory.explained || occasion.ordered || hasIncident;
   const isChecked =
@@ -118,6 +129,7 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
     problem.accepted ||= isAccepted(found, hasIncident, explained);
     if (problem.accepted) continue;
     if (!hasIncident) {
+      if (AWAY.has(found.kind) && !lasts(problem, CATCH_UP_MS, nowMs)) continue;
       const isAtWork = isPartOfWork(found, overview, explained && busy);
       if (found.kind === "replica-behind" && (isAtWork || (explained && problem.sinceMs === nowMs)))
         problem.workMs = nowMs;
@@ -128,15 +140,22 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
       Object.assign(problem, {
         told: problem.level,
         text: found.text.slice(0, 160),
-        returns: problem.returns ?? 0,
+        // The engine sums up the repetitions of an incident.
+        returns: hasIncident ? 0 : (problem.returns ?? 0),
       });
     } else soon = true;
   }
+  // An incident that has left nothing behind is resolved too.
+  if (hasIncident && worse.length === 0 && overview.assessment.services !== "critical")
+    problems.push({
+      ...blank(nowMs),
+      key: `incident:${nowMs}`,
+      text: incident.slice(0, 160),
+      told: AT_RISK,
+    });
   const waitMs = isChecked ? 0 : CHECK_MS;
   const over = worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, waitMs, nowMs);
-  soon ||= problems.some(
-    (each) => each.level < each.told && !lasts(each, LASTING_MS + waitMs, nowMs),
-  );
+  soon ||= problems.some(({ told }) => told > NONE);
   const kept = problems.filter(
     (each) =>
       each.level + each.told > NONE || (each.returns !== null && !lasts(each, FLAPPING_MS, nowMs)),
@@ -145,7 +164,27 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
     worse,
     over,
     soon,
-    memory: JSON.stringify({ explained: explained && (busy || !isChecked), problems: kept }),
+    memory: JSON.stringify({
+      explained: explained && (busy || !isChecked),
+      problems: kept,
+      unheard,
+    }),
+  };
+}
+
+export function unheardIn(memory: string): Unheard | undefined {
+  return recall(memory).unheard;
+}
+
+function blank(nowMs: number): Omit<Problem, "key"> {
+  return {
+    text: "",
+    checked: false,
+    level: NONE,
+    sinceMs: nowMs,
+    told: NONE,
+    accepted: false,
+    returns: null,
   };
 }
 
@@ -185,16 +224,8 @@ function updated(
   { overview, isChecked, nowMs }: { overview: Overview; isChecked: boolean; nowMs: number },
 ): Problem[] {
   const keys = new Set(known.map(({ key }) => key));
-  const blank = {
-    text: "",
-    level: NONE,
-    sinceMs: nowMs,
-    told: NONE,
-    accepted: false,
-    returns: null,
-  };
   const fresh = [...present].flatMap(([key, found]) =>
-    keys.has(key) ? [] : { ...blank, key, checked: isOfCheck(found) },
+    keys.has(key) ? [] : { ...blank(nowMs), key, checked: isOfCheck(found) },
   );
   const all = [...known, ...fresh].map((problem): Problem => {
     const found = present.get(problem.key);
@@ -205,9 +236,9 @@ function updated(
       (problem.checked && !isChecked) ||
       found?.kind === "under-way";
     if (level === problem.level || (level < problem.level && isUnknown)) return problem;
-    // Its end was not told while other problems lasted, but after so long its return is news.
+    // After so long, its return is no flapping.
     if (problem.level === NONE && lasts(problem, FLAPPING_MS, nowMs))
-      return { ...problem, ...blank, level };
+      return { ...problem, ...blank(nowMs), checked: problem.checked, level };
     const returns =
       problem.returns === null ? null : problem.returns + Number(problem.level === NONE);
     return { ...problem, level, sinceMs: nowMs, accepted: false, workMs: undefined, returns };
@@ -235,15 +266,14 @@ function isPartOfWork(found: Finding, overview: Overview, isMoving: boolean): bo
   return lacksPeer || found.nodes.every((node) => out.some(({ name }) => name === node));
 }
 
-/** If the worst level that was told no longer holds, marks what has become better as told, and returns that. */
+/** Marks what has become better as told, and returns that. What ends at about the same time goes into one message. */
 function takeRecoveries(problems: Problem[], waitMs: number, nowMs: number): Alarm["over"] {
-  const worst = Math.max(NONE, ...problems.map(({ told }) => told));
-  const better = problems.filter(
-    (each) =>
-      each.level < each.told &&
-      lasts(each, (each.returns ? FLAPPING_MS : LASTING_MS) + waitMs, nowMs),
-  );
-  if (problems.some((each) => each.told === worst && !better.includes(each))) return [];
+  // A node that is offline and no longer unclean is no news while a service is still down.
+  const isDown = problems.some(({ level, told }) => level === DOWN && told === DOWN);
+  const better = problems
+    .filter((each) => each.level === NONE || !isDown)
+    .filter((each) => each.level < each.told && (!each.returns || lasts(each, FLAPPING_MS, nowMs)));
+  if (!better.every((each) => lasts(each, LASTING_MS + waitMs, nowMs))) return [];
   for (const each of better) each.told = each.level;
   return better.map(({ text, returns }) => ({ text, returns: returns ?? 0 }));
 }

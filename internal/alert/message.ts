@@ -2,7 +2,7 @@
 
 import { printable } from "../base/mod.ts";
 import type { Finding, Overview } from "../status/mod.ts";
-import { isOfCheck } from "../status/mod.ts";
+import { gravestFirst, isOfCheck } from "../status/mod.ts";
 import { downtimeText, type Incident, stamp } from "../timeline/mod.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Reason } from "./why.ts";
@@ -67,17 +67,29 @@ export function subjectOf(report: Report): string {
   return printable(`[${report.cluster}] ${summaryOf(report)}`, LONGEST_SUBJECT);
 }
 
+/** A service that ran twice comes first, then one that is still down, and then the longest outage. */
+export function gravestOf(incidents: Incident[]): Incident | undefined {
+  const weightOf = ({ messages, absences }: Incident): number =>
+    messages.cause.code === "ran-twice" ? Number.MAX_VALUE : Math.max(0, ...absences.map(downMs));
+  return incidents.toSorted((a, b) => weightOf(b) - weightOf(a))[0];
+}
+
+function downMs({ fromMs, toMs }: Incident["absences"][number]): number {
+  return toMs === null ? Number.MAX_SAFE_INTEGER : toMs - fromMs;
+}
+
 function summaryOf({ kind, node, incidents, worse, over, assessment }: Report): string {
   switch (kind) {
     case "incident": {
-      const first =
-        incidents.find(({ absences }) => absences.some(({ toMs }) => toMs === null)) ??
-        incidents[0]!;
+      const first = gravestOf(incidents)!;
       const more = incidents.length > 1 ? [`${incidents.length} incidents in all`] : [];
-      return [first.cause, ...first.absences.slice(0, 1).map(downtimeText), ...more].join("; ");
+      const [longest] = first.absences.toSorted((a, b) => downMs(b) - downMs(a));
+      return [first.cause, ...(longest ? [downtimeText(longest)] : []), ...more].join("; ");
     }
     case "problem":
-      return worse.map(({ text }) => text).join("; ");
+      return gravestFirst(worse)
+        .map(({ text }) => text)
+        .join("; ");
     case "recovery":
       return assessment.overall === "ok"
         ? "All is well again"

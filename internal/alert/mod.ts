@@ -1,4 +1,5 @@
-export { alarmOf } from "./alarm.ts";
-export { kindOf, mailOf, type Report, reportOf } from "./message.ts";
+export { alarmOf, unheardIn } from "./alarm.ts";
+export { gravestOf, kindOf, mailOf, type Report, reportOf } from "./message.ts";
+export { bestAccount, type Unheard } from "./unheard.ts";
 export { formatOf } from "./webhook.ts";
 export { needsReason, type Reason, reasonsOf } from "./why.ts";

@@ -324,6 +324,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "rolling-stopped.next":
     "请排除原因，然后继续或取消此次滚动重启。在此之前无法开始其他计划内工作。",
   "rolling-stopped.text": "滚动重启已在 {subject} 处停止",
+  "own-turn.next": "请到其他节点查看集群状态。",
+  "own-turn.text": "{subject} 因滚动重启而暂时不在集群中",
   "rolling.next": "在该节点的这一轮结束之前，请勿改动它。",
   "rolling.text": "滚动重启正在进行，当前轮到 {subject}",
   "sbd-differs.effect": "节点可能收不到毒丸消息，在仍运行时被当作已隔离。",
@@ -402,7 +404,7 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "timeout-tight.effect": "繁忙时它会超时。这会被算作失败；如果是停止操作，还会导致节点被隔离。",
   "timeout-tight.next": "请增大超时时间。",
   "timeout-tight.text": "{id} 的[task]操作耗时 {took}，而其超时时间为 {timeout}",
-  "unchecked.next": "在该节点上以 root 身份运行 muster check，查看故障转移是否可行。",
+  "unchecked.next": "集群空闲时会重新检查。如果持续如此，请以 root 身份运行 muster check。",
   "unchecked.text": "{subject} 上没有最新的 muster check 结果",
   "unclean-spared.next": "其服务可能仍在运行。隔离需要法定票数、隔离设备和至少一个受管理的资源。",
   "unclean-spared.text": "{subject} 状态不明，而集群目前不能隔离它",

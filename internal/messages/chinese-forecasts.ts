@@ -8,6 +8,7 @@ export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> =
   "advice.run-this": "{conditions}，请运行：",
   "advice.would-be-fenced": "{node} 将被隔离",
   "detail.device-does-not-vote": "仲裁设备在另一个节点上没有投票",
+  "detail.due-on": "集群正在 {nodes} 上将其投入服务",
   "detail.last-failure": "{node}，[task]：[reason]",
   "detail.no-such-plug": "它没有名为 {plugs} 的插口",
   "detail.on-nodes": "在 {nodes} 上",

@@ -402,6 +402,8 @@ export const ENGLISH_FINDINGS = {
   "rolling-stopped.next":
     "Repair the cause, and then resume or cancel the run. Until then, no other planned work can start.",
   "rolling-stopped.text": "A rolling restart has stopped at {subject}",
+  "own-turn.next": "Ask another node for the state of the cluster.",
+  "own-turn.text": "{subject} is out of the cluster for a rolling restart",
   "rolling.next": "Leave that node alone until its turn is over.",
   "rolling.text": "A rolling restart is under way, and it is the turn of {subject}",
   "sbd-differs.effect": "A node can miss its poison pill, and count as fenced while it runs.",
@@ -492,8 +494,9 @@ export const ENGLISH_FINDINGS = {
     "Under load the operation could time out, which counts as a failure. If a stop times out, the node is fenced.",
   "timeout-tight.next": "Raise the timeout.",
   "timeout-tight.text": "The {task} of {id} took {took}, and its timeout is {timeout}",
-  "unchecked.next": "Run muster check there as root to see whether a failover would work.",
-  "unchecked.text": "There is no current result of muster check on {subject}",
+  "unchecked.next":
+    "A new check runs when the cluster is at rest. If this lasts, run muster check as root.",
+  "unchecked.text": "{subject} has no current result of muster check yet",
   "unclean-spared.next":
     "The node may still be running its services. The cluster fences a node only when the cluster has quorum, a fence device and at least one managed resource.",
   "unclean-spared.text": "{subject} is unclean, and the cluster is not allowed to fence it now",

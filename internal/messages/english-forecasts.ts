@@ -8,6 +8,7 @@ export const ENGLISH_FORECASTS = {
   "advice.run-this": "Run this {conditions}:",
   "advice.would-be-fenced": "{node} would be fenced",
   "detail.device-does-not-vote": "the quorum device does not vote on another node",
+  "detail.due-on": "the cluster is bringing it into service on {nodes}",
   "detail.last-failure": "{node}, {task}: {reason}",
   "detail.no-such-plug": "it has no plug called {plugs}",
   "detail.on-nodes": "on {nodes}",

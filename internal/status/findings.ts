@@ -40,8 +40,17 @@ function* ofWatchdogs({ fencing, ring }: Facts): Generator<Finding> {
   }
 }
 
+/** A node that `muster rolling` has emptied knows nothing of the cluster until it has joined again. */
+function isOutForItsTurn({ rolling, seenFrom, engine, quorate, dc, nodes }: Facts): boolean {
+  if (rolling?.node !== seenFrom || rolling.stopped) return false;
+  if (engine !== "running") return true;
+  const self = nodes.find(({ name }) => name === seenFrom);
+  return self?.standby === true && (!quorate || dc === null || self.state !== "standby");
+}
+
 function* ofCluster(facts: Facts): Generator<Finding> {
   const { engine, seenFrom } = facts;
+  if (isOutForItsTurn(facts)) return yield finding("own-turn", seenFrom);
   if (engine !== "running") {
     yield finding(engine, seenFrom, engine === "stopped" ? ["cluster", "start"] : []);
     return;

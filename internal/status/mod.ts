@@ -23,6 +23,7 @@ export { failuresOf, historyOf, pendingOperations, selectHistory } from "./opera
 export { Outages } from "./outages.ts";
 export { judgePartialView, withinSight } from "./partial-view.ts";
 export * from "./problem.ts";
+export { withDueStarts } from "./progress.ts";
 export * from "./questions.ts";
 export { replicasBehind } from "./replication.ts";
 export { nounOf } from "./resource-findings.ts";

@@ -106,6 +106,15 @@ export const ResourceState = z
         "An instance is started; of a promotable clone, promoted unless promoted-max is 0. False while it fails its health check or has lost its network",
       ),
     instances: z.array(Instance),
+    dueOn: names
+      .optional()
+      .describe(
+        "While it is out of service: the nodes on which the cluster is about to start or promote it",
+      ),
+    repaired: z
+      .boolean()
+      .optional()
+      .describe("It has failed, but not lately, and no node is barred to it for that"),
     replicas: z
       .array(
         z.object({

@@ -251,6 +251,9 @@ export const ReportRequest = z.object({
   reuses: z.boolean().optional(),
 });
 
+/** For the built-in alert: what the node has seen since its last engine was cut off, if that was after `afterMs`. */
+export const IncidentsRequest = z.object({ node: Id, afterMs: z.number() });
+
 /** An init script can be named by its path, which would tell of any file. */
 export const AgentsRequest = z.object({
   agents: z.array(Id.regex(/^(?!.*(:\/|\.\.))/)).max(1_000),
@@ -290,6 +293,7 @@ export interface Questions {
   log: [input: LogRequest, answer: LogExcerpt];
   serviceOutput: [input: OutputRequest, answer: ServiceOutput];
   nodeReport: [input: z.infer<typeof ReportRequest>, answer: object];
+  lastIncidents: [input: z.infer<typeof IncidentsRequest>, answer: object];
   agentStates: [input: z.infer<typeof AgentsRequest>, answer: object];
   /** The same as `recheck`, but only if the last result is outdated. */
   refreshCheck: [input: null, answer: boolean];

@@ -1,4 +1,4 @@
-import { say } from "../messages/mod.ts";
+import { nameList, say } from "../messages/mod.ts";
 import { failsItsChecks, ofChecks } from "./check-findings.ts";
 import { finding } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
@@ -39,17 +39,22 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   const trouble = troubleOf(resource, blamed);
   const kind =
     trouble === "not-running" && hasServingTwin(facts, resource) ? "idle-replica" : trouble;
-  const detail =
-    failure &&
-    say("detail.last-failure", {
-      node: failure.node,
-      task: failure.action,
-      reason: failure.reason || failure.result,
-    });
+  const isDue = kind === "under-way" && resource.dueOn !== undefined;
+  const detail = isDue
+    ? say("detail.due-on", { nodes: nameList(resource.dueOn!) })
+    : failure &&
+      say("detail.last-failure", {
+        node: failure.node,
+        task: failure.action,
+        reason: failure.reason || failure.result,
+      });
   yield* ofChecks(resource);
   const isTold = kind === "under-way" && failsItsChecks(resource);
   if (kind !== null && !isTold && !(kind === "not-running" && facts.stopAll))
-    yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
+    yield {
+      ...finding(kind, id, blamed && !isDue ? [nounOf(resource), "cleanup", id] : [], detail),
+      ...(kind === "failed-before" && resource.repaired && { severity: "notice" }),
+    };
   if (resource.unwatched && resource.managed && instances.length > 0) {
     // pcs has no `manage` for a fence device.
     const command = nounOf(resource) === "resource" ? ["resource", "manage", id, "--monitor"] : [];
@@ -77,7 +82,7 @@ function hasServingTwin(
 }
 
 function troubleOf(
-  { instances, serving, disabled, keptUnpromoted, failureIgnored }: ResourceState,
+  { instances, serving, disabled, keptUnpromoted, failureIgnored, dueOn, repaired }: ResourceState,
   hasFailed: boolean,
 ): FindingKind | null {
   const states = new Set(instances.map(({ state }) => state));
@@ -88,6 +93,7 @@ function troubleOf(
   if (serving || resting) return hasFailed ? "failed-before" : null;
   // The finding about its node says it.
   if (states.has("lost")) return null;
+  if (dueOn !== undefined && (repaired || !hasFailed)) return "under-way";
   if (states.size === 0) return hasFailed ? "given-up" : "not-running";
   return states.size === 1 && states.has("unpromoted") ? "not-promoted" : "under-way";
 }

@@ -14,6 +14,7 @@ import {
 import { failsItsChecks } from "./check-findings.ts";
 import { addressStateOf } from "./link-addresses.ts";
 import type { Instance, ResourceState } from "./model.ts";
+import { hasOnlyOldFailures } from "./progress.ts";
 
 const PENDING: Record<string, Instance["state"]> = {
   start: "starting",
@@ -74,6 +75,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
   const disabled = disablerOf(first, parents);
   const neverPromoted = promotable && clone?.promotedMax === 0;
   const unwatchedAs = unwatchedStates(first, instances);
+  const counted = first.unique ? copies : [first];
   const checks = checkReportsOf(working, first);
   return {
     id,
@@ -107,7 +109,8 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     replicas: promotable ? replicasOf(working, copies) : undefined,
     ...(checks.length > 0 && { checks }),
     ...addressStateOf(first),
-    failCounts: failCounts(working, first.unique ? copies : [first]),
+    failCounts: failCounts(working, counted),
+    ...(hasOnlyOldFailures(working, counted) && { repaired: true }),
   };
 }
 

@@ -21,6 +21,7 @@ export const FINDINGS = {
   "not-running": ["critical", "observed", "resource", "outage"],
   "not-promoted": ["critical", "observed", "resource", "outage"],
   hidden: ["warning", "observed", "cluster", "unnoticed"],
+  "own-turn": ["warning", "observed", "node"],
   "no-dc": ["warning", "observed", "cluster"],
   "rolling-stopped": ["warning", "observed", "node"],
   "being-fenced": ["warning", "observed", "fencing"],

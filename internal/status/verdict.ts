@@ -27,7 +27,8 @@ export function gradeOf([gravest]: Finding[]): Overview["health"] {
 /** A known fault counts before what is not known, and what is not known is never `ok`. */
 export function assess(facts: Facts, findings: Finding[]): Assessment {
   if (facts.engine !== "running") {
-    const overall = facts.engine === "stopped" ? "critical" : "unknown";
+    const isPlanned = findings.some(({ kind }) => kind === "own-turn");
+    const overall = isPlanned ? "warning" : facts.engine === "stopped" ? "critical" : "unknown";
     return { overall, services: "unknown", redundancy: "unknown", visibility: overall };
   }
   const {

@@ -5,6 +5,7 @@ export { type Form, FormInput } from "./forms/form.ts";
 export { FORMS, type FormName } from "./forms/table.ts";
 export type { Frame } from "./frame.ts";
 export { render } from "./layout.tsx";
+export { headline, tallies } from "./summary.ts";
 export { terminalLines } from "./terminal.ts";
 export { ChangeView, DoneView, DryRunView } from "./views/change.tsx";
 export { ConfigurationView } from "./views/configuration.tsx";

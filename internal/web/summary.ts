@@ -66,18 +66,23 @@ export function headline(overview: Overview): string {
     : findingText(first);
 }
 
-export function counts(overview: Overview): string[] {
-  if (overview.engine !== "running") return [];
+/** How many of the enabled resources are in service, and how many of the nodes online. */
+export function tallies(overview: Overview): Record<"resources" | "nodes", [number, number]> {
   const nodes = machines(overview);
   const online = nodes.filter(({ state }) => !["offline", "unclean", "joining"].includes(state));
   const wanted = overview.resources.filter(({ disabled }) => !disabled);
+  return {
+    resources: [wanted.filter(({ serving }) => serving).length, wanted.length],
+    nodes: [online.length, nodes.length],
+  };
+}
+
+export function counts(overview: Overview): string[] {
+  if (overview.engine !== "running") return [];
+  const { resources, nodes } = tallies(overview);
   return [
-    t(
-      "{0} of {1} resources in service",
-      wanted.filter(({ serving }) => serving).length,
-      wanted.length,
-    ),
-    t("{0} of {1} nodes online", online.length, nodes.length),
+    t("{0} of {1} resources in service", ...resources),
+    t("{0} of {1} nodes online", ...nodes),
     t(overview.quorate ? "has quorum" : "no quorum"),
   ];
 }

@@ -62,10 +62,12 @@ export function* lostSince(before: Health, now: Snapshot, fenced?: string): Gene
   if (!now.idle) yield say("work.busy");
 }
 
-/** Acknowledged findings count too. */
+/** Acknowledged findings count too, and so do failures that the cluster has repaired. */
 function newInState(before: Facts, now: Facts): Finding[] {
   const findingsOf = (facts: Facts): Finding[] =>
-    judge({ ...facts, acknowledged: [] }).findings.filter(({ severity }) => severity !== "notice");
+    judge({ ...facts, acknowledged: [] }).findings.filter(
+      ({ kind, severity }) => severity !== "notice" || kind === "failed-before",
+    );
   const keyOf = ({ id, nodes }: Finding): string => `${id} ${nodes}`;
   const known = new Set(findingsOf(before).map(keyOf));
   const earlier = new Map(before.resources.map(({ id, instances }) => [id, instances]));

@@ -1,6 +1,7 @@
 /** The verdict, and which of its changes the alert reports. */
 import { expect, test } from "bun:test";
-import { alarmOf, reportOf } from "../../internal/alert/mod.ts";
+import { subjectOf } from "../../internal/alert/message.ts";
+import { alarmOf, bestAccount, reportOf } from "../../internal/alert/mod.ts";
 import { type Finding, finding, judge, noFacts } from "../../internal/status/mod.ts";
 import { headline } from "../../internal/web/summary.ts";
 
@@ -52,7 +53,6 @@ function watcher(cluster = {}) {
         nowMs,
         busy,
         ordered: false,
-        hasIncident: false,
         ...(i === 0 && first),
       });
       memory = alarm.memory;
@@ -83,14 +83,14 @@ test("a flapping link is summed up", () => {
 test("ordered work is silent, unless a service stays down", () => {
   const see = watcher();
   expect(see(300, [OFFLINE, DOWN, UNCHECKED], { ordered: true }, true)).toEqual([]);
-  expect(see(300, [OFFLINE, DEVICE, finding("maintenance-mode")])).toEqual([]);
+  expect(see(240, [OFFLINE, DEVICE, finding("maintenance-mode")])).toEqual([]);
   expect(see(300, [])).toEqual([]);
   expect(see(60, [OFFLINE, DOWN], { ordered: true })).toEqual(["not-running"]);
 });
 
 test("after an incident, the return of the services and that of the node are told", () => {
   const see = watcher();
-  see(60, [finding("unclean", "node2"), DOWN], { hasIncident: true });
+  see(60, [finding("unclean", "node2"), DOWN], { incident: "node2 was lost" });
   expect(
     [see(60, [OFFLINE, DOWN]), see(60, [OFFLINE]), see(60, [])].map(({ length }) => length),
   ).toEqual([0, 1, 1]);
@@ -105,11 +105,11 @@ test("a finding of the check is not over while the check is outdated", () => {
   ]);
 });
 
-test("a recovery waits for a current check, but only for two minutes", () => {
+test("a recovery waits for a current check, but only for half a minute", () => {
   const [quick, slow] = [watcher(), watcher()];
   for (const see of [quick, slow]) see(60, [DOWN]);
-  expect([quick(60, [UNCHECKED]), quick(15, [])]).toEqual([[], ["over 0"]]);
-  expect([slow(120, [UNCHECKED]), slow(30, [UNCHECKED])]).toEqual([[], ["over 0"]]);
+  expect([quick(30, [UNCHECKED]), quick(15, [])]).toEqual([[], ["over 0"]]);
+  expect([slow(45, [UNCHECKED]), slow(15, [UNCHECKED])]).toEqual([[], ["over 0"]]);
 });
 
 test("a message that lists findings of an outdated check says so", () => {
@@ -157,4 +157,81 @@ test("a replica may catch up for ten minutes after an order, but not without one
   const unordered = watcher();
   unordered(60, []);
   expect(unordered(60, [BEHIND])).toEqual(["replica-behind"]);
+});
+
+test("a node that has left in order is reported after ten minutes, and so is its return", () => {
+  const see = watcher();
+  expect([see(585, [OFFLINE], { ordered: true }), see(60, [OFFLINE]), see(60, [])]).toEqual([
+    [],
+    ["offline"],
+    ["over 0"],
+  ]);
+});
+
+test("each problem is resolved while another lasts", () => {
+  const see = watcher();
+  see(60, [finding("failed-before", "web")], { incident: "web failed" });
+  see(60, [finding("failed-before", "web"), OFFLINE], { incident: "node2 was lost" });
+  expect(see(45, [finding("failed-before", "web")])).toEqual(["over 0"]);
+});
+
+test("an incident that leaves nothing behind is resolved, also when it comes again", () => {
+  const see = watcher();
+  for (const findings of [[], [], [OFFLINE], [OFFLINE]]) {
+    see(15, findings, { incident: "node2 was lost" });
+    expect(see(45, [])).toEqual(["over 0"]);
+  }
+});
+
+const incident = (cause: string, code: string, ...spans: (number | null)[]) =>
+  ({
+    atMs: 0,
+    cause,
+    events: [],
+    remedy: [],
+    messages: { cause: { code, values: {} }, events: [], remedy: [] },
+    absences: spans.map((toMs, i) => ({
+      service: `s${i}`,
+      fromMs: 0,
+      toMs,
+      before: "a",
+      after: "a",
+      times: 1,
+    })),
+  }) as never;
+
+test("the subject names the gravest incident and its longest outage", () => {
+  const subject = (...incidents: never[]): string =>
+    subjectOf(reportOf("incident", judge(FACTS), { incidents, worse: [], over: [] }, 0));
+  const [short, long] = [
+    incident("short", "failure", 900),
+    incident("long", "failure", 50, 40_000),
+  ];
+  expect(subject(short, long)).toStartWith("[] long; s1 was down for 40");
+  expect(subject(long, incident("open", "failure", null))).toStartWith("[] open;");
+  expect(subject(incident("open", "failure", null), incident("twice", "ran-twice"))).toStartWith(
+    "[] twice;",
+  );
+});
+
+test("of the accounts of a reset, the fullest is told once, and a silent node is asked again", () => {
+  const unheard = { nodes: ["node1", "node2", "node3"], afterMs: 0, startedMs: 0 };
+  const [part, whole] = [
+    [incident("part", "all-reset", 9_000)],
+    [incident("whole", "all-reset", 66_000)],
+  ];
+  expect(bestAccount(unheard, new Map([["node2", []]]), 1).unheard?.nodes).toEqual([
+    "node1",
+    "node3",
+  ]);
+  expect(
+    bestAccount(
+      unheard,
+      new Map([
+        ["node1", part],
+        ["node3", whole],
+      ]),
+      1,
+    ),
+  ).toEqual({ incidents: whole, unheard: undefined });
 });

@@ -1,8 +1,8 @@
-/** What `muster check`, `muster logs`, `muster init` and a dry run ask of another node. */
+/** What `muster check`, `muster logs`, `muster init`, the built-in alert and a dry run ask of another node. */
 
 import { z } from "zod";
 import { MachineQuestion, PortQuestion } from "../../init/mod.ts";
-import { AgentsRequest, OutputRequest, ReportRequest } from "../../status/mod.ts";
+import { AgentsRequest, IncidentsRequest, OutputRequest, ReportRequest } from "../../status/mod.ts";
 import { json } from "../input.ts";
 import type { Right } from "../permissions.ts";
 import { Refusal, Route } from "../route.ts";
@@ -24,6 +24,7 @@ export const checkCommands: Record<string, Route> = {
   check_agents: question("agentStates", "read", AgentsRequest),
   service_output: question("serviceOutput", "write", OutputRequest),
   check_node: question("nodeReport", "full", ReportRequest),
+  last_incidents: question("lastIncidents", "full", IncidentsRequest),
   init_machine: question("initMachine", "full", MachineQuestion),
   init_ports: question("initPorts", "full", PortQuestion),
   watchdog_report: question("watchdogReport", "full", z.object({})),

@@ -1,8 +1,9 @@
+import { existsSync } from "node:fs";
 import { hostname } from "node:os";
 import { ExitCode, err, type LocalTime, ok, type Result } from "../../base/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { localOffset } from "../../host/os/mod.ts";
+import { localOffset, underRoot } from "../../host/os/mod.ts";
 import { type LocalFailure, readSbdAttribute, SBD_ATTRIBUTE } from "../../node/mod.ts";
 import { unpackStatus } from "../../scheduler/mod.ts";
 import {
@@ -14,12 +15,15 @@ import {
   judgePartialView,
   noFacts,
   type Overview,
+  withDueStarts,
   withNodeNames,
 } from "../../status/mod.ts";
 import { type Element, parseXml } from "../../xml/mod.ts";
 import { callerIsReadOnly } from "./read-access.ts";
 import { askForRing, PATIENCE_MS } from "./ring.ts";
 import { savedFindings } from "./saved-check.ts";
+
+const ROLLING_UNIT = "/etc/systemd/system/multi-user.target.wants/muster-rolling.service";
 
 export const PATIENT = { timeoutMs: PATIENCE_MS };
 
@@ -67,7 +71,7 @@ export async function readOverview(known?: Facts): Promise<Overview> {
   if (!info.ok) {
     const self = ring?.members.find(({ nodeId }) => nodeId === ring.nodeId)?.name;
     const facts = noFacts(absenceOf(info.error), self ?? known?.seenFrom ?? hostname());
-    return judge({ ...facts, ring, quorate: ring?.quorate ?? false });
+    return judge({ ...facts, ...ownTurn(facts), ring, quorate: ring?.quorate ?? false });
   }
   const { nodeName, clusterName: name, cibVersion, dc, quorate, unsaved, partialView } = info.value;
   // The engine hears of nothing while its ring stands still, not even that the others have taken over.
@@ -100,6 +104,12 @@ export async function readOverview(known?: Facts): Promise<Overview> {
   return partialView ? judgePartialView(current) : judge(current, savedFindings(current));
 }
 
+/** Without an engine there is no CIB to tell of a rolling restart, but its unit is enabled for as long as it lasts. */
+function ownTurn({ engine, seenFrom: node }: Facts): Pick<Facts, "rolling"> {
+  const isRolling = engine === "stopped" && existsSync(underRoot(ROLLING_UNIT));
+  return isRolling ? { rolling: { node, stopped: false, reason: "" } } : {};
+}
+
 /** The SBD disks as the nodes that are up see them. */
 async function readSbdDisks({ nodes }: Facts): Promise<NonNullable<Facts["fencing"]["sbd"]>> {
   const answer = await callEngine(
@@ -117,5 +127,7 @@ async function readSbdDisks({ nodes }: Facts): Promise<NonNullable<Facts["fencin
 
 async function readFacts(node: string): Promise<Facts> {
   const cib = await readCib();
-  return cib.ok ? factsOf(unpackStatus(cib.value, now()), node) : noFacts(cib.error, node);
+  if (!cib.ok) return noFacts(cib.error, node);
+  const working = unpackStatus(cib.value, now());
+  return withDueStarts(factsOf(working, node), working);
 }

@@ -54,8 +54,8 @@ export function isCurrent(saved: Saved | null, facts: Facts): boolean {
   );
 }
 
-function mayBeRepaired({ severity }: Finding): boolean {
-  return severity !== "notice";
+function mayBeRepaired({ severity, basis }: Finding): boolean {
+  return severity !== "notice" && basis === "observed";
 }
 
 /** Without those that are acknowledged. */

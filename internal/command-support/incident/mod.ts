@@ -11,6 +11,6 @@ export {
 } from "./file.ts";
 export { allParts, engineName, nodeNamedBy, ownPart, type Period, peerPart } from "./gather.ts";
 export { packPart } from "./pack.ts";
-export { readIncidents, readLogs } from "./recent.ts";
+export { lastIncidents, readIncidents, readLogs } from "./recent.ts";
 export { partsOf } from "./sandbox.ts";
 export { saveIncident } from "./save.ts";

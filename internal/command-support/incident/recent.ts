@@ -5,6 +5,7 @@ import {
   factsOf,
   type Incident,
   incidentsOf,
+  lastRunOf,
   withSentences,
 } from "../../timeline/mod.ts";
 import { collectPart } from "./collect.ts";
@@ -12,6 +13,11 @@ import { IncidentError, type Part } from "./file.ts";
 
 /** The end of each log is read, and more only if that does not reach back far enough. */
 const LOG_BYTES = { first: 512 * 1024, most: 2 * 1024 * 1024 };
+
+/** The alert reports a fault within a minute, so an earlier one was reported before the engine ended. */
+const UNREPORTED_MS = 70_000;
+const REBOOT_MS = 600_000;
+const DAY_MS = 86_400_000;
 
 interface Logged {
   part: Part;
@@ -54,4 +60,14 @@ export async function readIncidents(
   const { packPart } = await import("./pack.ts");
   const { log: clean } = await packPart({ ...logged.part, events: [], log: texts });
   return withFreeText(incidents, () => clean.shift()!).map(withSentences);
+}
+
+/** If this node's last engine was cut off after `afterMs`: the incidents that it may not have reported, and those since. */
+export async function lastIncidents(node: string, afterMs: number): Promise<Incident[]> {
+  const logged = await readLogs(node, Date.now() - DAY_MS);
+  const run = logged && lastRunOf(logged.facts);
+  if (!run?.wasCutOff || run.endedMs < afterMs - UNREPORTED_MS) return [];
+  // An idle engine records nothing, so its last records may be of an incident that was reported long ago.
+  const sinceMs = Math.max(run.endedMs - UNREPORTED_MS, run.nextMs - REBOOT_MS);
+  return (await readIncidents(node, sinceMs)) ?? [];
 }

@@ -11,6 +11,7 @@ export type Silence = Omit<Survey["silent"][number], "node">;
 const ROUTES = {
   nodeReport: "remote/check_node",
   agentStates: "remote/check_agents",
+  lastIncidents: "remote/last_incidents",
   serviceOutput: "remote/service_output",
 } as const;
 /** A dry run waits this long for a node's word on its agents. */

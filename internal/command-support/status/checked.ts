@@ -19,7 +19,7 @@ const POLL_MS = 50;
 
 /** While the cluster recovers, a check would be in its way and soon out of date. */
 const UNSETTLED =
-  /^(no-dc|no-quorum|unclean.*|being-fenced|fencing-failed|under-way|joining|leaving|partial-view)$/;
+  /^(own-turn|no-dc|no-quorum|unclean.*|being-fenced|fencing-failed|under-way|joining|leaving|partial-view)$/;
 
 let asked = { resultMs: 0, atMs: -Infinity, pauseMs: 0 };
 

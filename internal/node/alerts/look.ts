@@ -20,7 +20,7 @@ export interface Look {
 
 export const LONGEST_MEMORY = 64 * 1024;
 
-/** As JSON on the agent's standard output. `soon`: a change of the verdict has to be confirmed. */
+/** As JSON on the agent's standard output. `soon`: a change of the verdict has to be confirmed, or a problem is open. */
 const LookAnswer = z
   .object({
     memory: z.string().max(LONGEST_MEMORY),
