@@ -6,6 +6,7 @@ import {
   parseWords,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { sandboxHint } from "../../internal/command-support/sandbox/mod.ts";
 import { lastLines } from "../../internal/command-support/service-output/mod.ts";
 import {
   readCheckedOverview,
@@ -45,6 +46,11 @@ export async function main(argv: string[]): Promise<number> {
     const why = "permission denied; run it as root or a member of haclient\n";
     if (nagios) out(`UNKNOWN - ${why}`);
     else errOut(`muster status: ${why}`);
+    return VERDICT_CODES.unknown;
+  }
+  const hint = info.ok || json || nagios ? null : sandboxHint("muster status");
+  if (hint !== null) {
+    out(hint);
     return VERDICT_CODES.unknown;
   }
   const current = await readCheckedOverview();
