@@ -1,9 +1,20 @@
 /** `muster check --acknowledge` and `--unacknowledge`. */
 import { didYouMean, err, ok, type Result } from "../../internal/base/mod.ts";
 import { CHECKS, listed } from "../../internal/check/mod.ts";
-import { readSaved } from "../../internal/command-support/cluster/mod.ts";
+import { fileSource, inspect, liveSource } from "../../internal/command-support/check/mod.ts";
+import {
+  mayCheck,
+  readOverview,
+  savedFindings,
+} from "../../internal/command-support/cluster/mod.ts";
 import { fileCib, liveCib } from "../../internal/command-support/pcs/mod.ts";
-import { acknowledgementPair, acknowledgements, FINDINGS } from "../../internal/status/mod.ts";
+import {
+  acknowledgements,
+  FINDINGS,
+  type Finding,
+  judge,
+  setAcknowledgement,
+} from "../../internal/status/mod.ts";
 import { xmlSafe } from "../../internal/xml/mod.ts";
 
 /** A null reason takes the acknowledgement back. */
@@ -24,31 +35,37 @@ export async function acknowledge(
     );
   if (xmlSafe(id + reason) !== id + reason)
     return err("the id or the reason has a control character; leave it out");
+  const alike =
+    reason === null ? [] : (await findingsNow(file)).filter((each) => each.kind === kind);
+  const present = alike.filter((each) => each.id === id);
   const store = file === undefined ? liveCib() : fileCib(file);
   const before = await store.read();
   if (!before.ok) return err(`cannot read the CIB: ${before.error.trim()}`);
   if (reason === null && !acknowledgements(before.value).has(id))
     return err(`'${id}' is not acknowledged; 'muster check' names those that are`);
   const cib = before.value.clone();
-  const pair = acknowledgementPair(id, reason ?? "");
-  const properties = cib.ensure("configuration").ensure("crm_config");
-  const set =
-    properties.child(pair.parent!.name, pair.parent!.id) ?? properties.append(pair.parent!.clone());
-  set.child("nvpair", pair.id)?.remove();
-  if (reason !== null) set.append(pair.clone());
-  if (set.elements().length === 0) set.remove();
+  // A finding without a subject has its kind as its id.
+  const isLimited = id !== kind || present.some(({ includes }) => includes);
+  setAcknowledgement(cib, id, reason, isLimited ? present : []);
   const written = await store.write(before.value, cib);
   if (!written.ok) return err(`cannot change the CIB: ${written.error.trim()}`);
   if (reason === null) return ok(`${id} is no longer acknowledged, and will be reported again.`);
-  const doubt = file === undefined ? doubtAbout(id, kind) : "";
-  return ok(`${id} is acknowledged for the whole cluster.${doubt}`);
+  const done = `${id} is acknowledged for the whole cluster.`;
+  if (!isLimited) return ok(done);
+  if (present.length > 0)
+    return ok(`${done} It is reported again if it gets another cause, node or resource.`);
+  // An id may be acknowledged before its finding appears, so one that looks mistyped is not refused.
+  const hint =
+    alike.length === 0 ? "" : ` The check finds ${listed(alike.map((each) => each.id))}.`;
+  return ok(`${done} No finding has this id now, so this covers any cause.${hint}`);
 }
 
-/** An id may be acknowledged before its finding appears, so one that looks mistyped is not refused. */
-function doubtAbout(id: string, kind: string): string {
-  const ids = Object.values(readSaved()?.findings ?? {})
-    .flat()
-    .flatMap((each) => (each.kind === kind ? each.id : []));
-  if (id === kind || ids.length === 0 || ids.includes(id)) return "";
-  return ` But the last check had no finding with this id; it had ${listed(ids)}.`;
+/** The acknowledged ones too. Only root may run a check; for others, the last one has to do. */
+async function findingsNow(file: string | undefined): Promise<Finding[]> {
+  if (file === undefined && !mayCheck()) {
+    const overview = await readOverview();
+    return judge({ ...overview, acknowledged: [] }, savedFindings(overview)).findings;
+  }
+  const source = file === undefined ? await liveSource() : fileSource(file, undefined);
+  return source.ok ? (await inspect(source.value, { reuses: true })).findings : [];
 }

@@ -8,7 +8,12 @@ import {
   parseWords,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import { acknowledgements, VERDICT_CODES } from "../../internal/status/mod.ts";
+import {
+  acknowledgedIn,
+  acknowledgementOf,
+  acknowledgements,
+  VERDICT_CODES,
+} from "../../internal/status/mod.ts";
 import { checkTakeOver } from "./take-over.ts";
 import { type Report, reportText } from "./text.ts";
 
@@ -111,18 +116,19 @@ async function checkAll(
     assumptions,
   } = await inspect(source.value, { timeoutMs, triesAdvice: true });
   const reasons = acknowledgements(source.value.cib);
+  const accepted = acknowledgedIn(source.value.cib);
   const acknowledged = all.flatMap((each) => {
-    const reason = reasons.get(each.id) ?? reasons.get(each.kind);
-    return reason === undefined ? [] : { ...each, reason };
+    const name = acknowledgementOf(each, accepted);
+    return name === null ? [] : { ...each, reason: reasons.get(name)! };
   });
-  const findings = all.filter(({ id, kind }) => !reasons.has(id) && !reasons.has(kind));
+  const findings = all.filter((each) => acknowledgementOf(each, accepted) === null);
   const worst = findings[0]?.severity ?? "notice";
   const report = {
     verdict: worst === "notice" ? "ok" : worst,
     findings,
     acknowledged,
     unusedAcknowledgements: [...reasons.keys()].filter(
-      (name) => !all.some(({ id, kind }) => name === id || name === kind),
+      (name) => !all.some(({ id, kind, includes = [] }) => [id, kind, ...includes].includes(name)),
     ),
     failures,
     notValidated,

@@ -1,14 +1,9 @@
 /** What the constraints and groups say of two services, and what their parameters say. */
 import { INFINITY_SCORE } from "../base/mod.ts";
 import { usualParameters } from "../cib/mod.ts";
-import {
-  O,
-  type Ordering,
-  primitivesOf,
-  type Resource,
-  type WorkingSet,
-} from "../scheduler/mod.ts";
-import type { Service } from "./services.ts";
+import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
+import { type StartOrder, startOrderOf } from "../status/mod.ts";
+import { allPrimariesOf, type Service } from "./services.ts";
 
 /** Links between primitives, by their ids. */
 class Graph {
@@ -37,34 +32,6 @@ export function reaches<T>(next: ReadonlyMap<T, Iterable<T>>, from: T, to: T): b
 
 export function idsIn(resource: Resource): Set<string> {
   return new Set(primitivesOf(resource).map(({ xml }) => xml.id));
-}
-
-/** An order constraint that makes one resource's start or promotion wait for another's. */
-export interface StartOrder {
-  first: Resource;
-  later: Resource;
-  awaitsPromotion: boolean;
-  isMandatory: boolean;
-}
-
-function startOrderOf({
-  firstResource,
-  thenResource,
-  firstTask,
-  thenTask,
-  flags,
-}: Ordering): StartOrder[] {
-  const begins = (task: string | null): boolean => /_(start|promote)_0$/.test(task ?? "");
-  if (!firstResource || !thenResource || !begins(firstTask) || !begins(thenTask)) return [];
-  const isMandatory = (flags & (O.firstImpliesThen | O.asymmetric)) !== 0;
-  return [
-    {
-      first: firstResource,
-      later: thenResource,
-      awaitsPromotion: firstTask!.endsWith("_promote_0"),
-      isMandatory,
-    },
-  ];
 }
 
 export class Relations {
@@ -104,6 +71,7 @@ export class Relations {
   canPart(needed: Service, user: Service): boolean {
     const { isClone, promotable } = needed.resource.top();
     if ((isClone && !promotable) || this.#together.reaches(needed.id, user.id)) return false;
+    if (allPrimariesOf(user.resource).some(({ xml }) => xml.id === needed.id)) return false;
     return new Set([...needed.possible, ...user.possible]).size > 1;
   }
 
@@ -132,7 +100,11 @@ function providedBy(service: Service): string[] {
     case "LVM-activate":
       return group ? [`/dev/${group}/`, `/dev/mapper/${group.replaceAll("-", "--")}-`] : [];
     case "drbd":
-      return [`/dev/drbd/by-res/${drbd_resource}/`, "/dev/drbd"];
+      // Only DRBD's own configuration tells which resource has a number.
+      return [
+        `/dev/drbd/by-res/${drbd_resource}/`,
+        ...[..."0123456789"].map((n) => `/dev/drbd${n}`),
+      ];
     case "Raid1":
     case "mdraid":
       return [`${raiddev ?? md_dev}/`];

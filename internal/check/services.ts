@@ -1,8 +1,9 @@
 /** The configured resources as the checks see them: one entry for all instances of a clone. */
-import { addScores, INFINITY_SCORE } from "../base/mod.ts";
+import { addScores } from "../base/mod.ts";
 import { agentName, isDisabled } from "../crm-output/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import { primariesOf } from "../status/mod.ts";
 
 export interface Service {
   id: string;
@@ -65,20 +66,6 @@ function allows({ config }: WorkingSet, resource: Resource, node: Node): boolean
     .filter(({ role }) => role !== Role.promoted)
     .flatMap(({ nodes }) => nodes.filter((each) => each.node === node).map(({ score }) => score));
   return scores.length === 0 ? config.symmetric : scores.reduce(addScores) >= 0;
-}
-
-/** The primitives that a resource must run with: by a colocation, or as the one before it in its group. */
-function primariesOf(resource: Resource): Resource[] {
-  const { parent } = resource;
-  const before = parent?.group?.colocated
-    ? parent.children[parent.children.indexOf(resource) - 1]
-    : null;
-  const colocated = lineage(resource)
-    .flatMap(({ thisWith }) => thisWith)
-    .filter(({ score, nodeAttribute }) => score >= INFINITY_SCORE && nodeAttribute === "#uname")
-    .filter(({ dependentRole, primary }) => dependentRole !== Role.promoted && !primary.isBundle)
-    .flatMap(({ primary }) => primitivesOf(primary).at(-1) ?? []);
-  return before ? [before, ...colocated] : colocated;
 }
 
 /** Also those that it must run with through others. */

@@ -99,6 +99,8 @@ interface Diagnosis {
   /** Not empty if it runs, and only its promotion is missing. */
   unpromoted: Cause[];
   remedies: Remedy[];
+  /** The codes of what keeps it off the nodes that are available, with the constraint if there is one. */
+  causes: string[];
 }
 
 /** What needs the failed node, or would be wrong while that still runs, is no help before the failure. */
@@ -122,7 +124,12 @@ export function diagnoseLoss(working: WorkingSet, id: string, failed: string): D
       [...goal.candidates(state)].filter(({ code }) => !AFTER_A_FAILURE.includes(code)),
   });
   if (causes.length > 0)
-    return { why: traced(working, resource, causes)!, unpromoted: causes, remedies };
+    return {
+      why: traced(working, resource, causes)!,
+      unpromoted: causes,
+      remedies,
+      causes: causes.map(codeOf),
+    };
   const nodes = working.nodes
     .filter(({ isGuest }) => !isGuest)
     .map((node) => explainNode({ working, resource, node }));
@@ -130,7 +137,12 @@ export function diagnoseLoss(working: WorkingSet, id: string, failed: string): D
   const why = other
     ? say("explain.on-node", { node: other.node, why: other.why_not! })
     : whySo(working, resource, fateOf(resource, outlook), nodes);
-  return { why, unpromoted: [], remedies };
+  const bans = nodes.flatMap((each) => (each.verdict === "forbidden" ? each.causes : []));
+  return { why, unpromoted: [], remedies, causes: [...new Set(bans.map(codeOf))] };
+}
+
+function codeOf({ code, values = {} }: Pick<Cause, "code" | "values">): string {
+  return "constraint" in values ? `${code}:${values.constraint}` : code;
 }
 
 function isIdle(working: WorkingSet, { done, stuck }: Outlook): boolean {

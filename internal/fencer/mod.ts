@@ -23,6 +23,7 @@ export { type AgentRun, estimateFencingMs } from "./estimate.ts";
 export { Fencer } from "./fencer.ts";
 export { delaysDiffer, devicesOf, EXCHANGES, meanDelayMs, turnMs } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
+export { STATUS_CANCELLED } from "./operation.ts";
 export {
   canBeFenced,
   canFenceWith,

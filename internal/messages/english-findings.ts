@@ -193,6 +193,10 @@ export const ENGLISH_FINDINGS = {
   "fencing-off.text": "Fencing is off",
   "given-up.next": "Repair the cause, then clean up.",
   "given-up.text": "{subject} is not running after a failure",
+  "held-down.by-fault": "{what}, which keeps {held} down",
+  "held-down.disabled": "{id} is disabled",
+  "held-down.enable": "Disable these resources too, or enable what they need.",
+  "held-down.in-maintenance": "{what}, with {held} out of service",
   "hidden.next": "Ask for a role that may read the nodes and the status.",
   "hidden.text": "The ACLs hide the cluster's state from you",
   "hostname-differs.effect":
@@ -385,6 +389,7 @@ export const ENGLISH_FINDINGS = {
   "replica-behind.text": "A replica of {subject} is not in sync",
   "resource-maintenance.next":
     "The cluster recovers no failure there until you end the maintenance.",
+  "resource-maintenance.several": "{resources} are in maintenance",
   "resource-maintenance.text": "{subject} is in maintenance",
   "ring-without-key.effect":
     "Whoever can send packets from a node's address can disturb the cluster.",
@@ -485,6 +490,7 @@ export const ENGLISH_FINDINGS = {
     "{id} uses {path}, but may start before {storage}, which provides that path",
   "surplus-instances.next": "If this lasts, stop the extra ones by hand, then refresh it.",
   "surplus-instances.text": "{subject} has more instances than clone-max allows",
+  "this-cluster": "The cluster",
   "tie-breaker-without-waiting.effect": "After an even split, both sides can get quorum.",
   "tie-breaker-without-waiting.next": "While the cluster is stopped, turn wait_for_all on.",
   "tie-breaker-without-waiting.text": "auto_tie_breaker is on without wait_for_all",
@@ -511,6 +517,7 @@ export const ENGLISH_FINDINGS = {
     "Remove pacemaker.service and multi-user.target from the unit's After=.",
   "unit-after-cluster.text": "{id} has a unit that is ordered after the cluster",
   "unmanaged.next": "The cluster does not recover it until you manage it again.",
+  "unmanaged.several": "{resources} are unmanaged",
   "unmanaged.text": "{subject} is unmanaged",
   "unsaved.next":
     "Changes are in effect, but may be lost in a restart. Check the disk of /var/lib/pacemaker/cib.",

@@ -5,10 +5,11 @@ import { livesOnDisks } from "../fencer/mod.ts";
 import { transientPair } from "../forecast/mod.ts";
 import { type Node, type WorkingSet, wouldFence } from "../scheduler/mod.ts";
 import { shownAttribute } from "../secrets/mod.ts";
-import { acknowledgements } from "./acknowledged.ts";
+import { acknowledgedIn } from "./acknowledged.ts";
 import { fenceTargets } from "./fence-targets.ts";
 import type { Facts, NodeState } from "./model.ts";
 import { failuresOf } from "./operations.ts";
+import { withPrerequisites } from "./prerequisites.ts";
 import { invalidResources, resourcesOf } from "./resources.ts";
 
 /** All that is known of a node whose engine tells nothing. */
@@ -33,8 +34,7 @@ export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
 
 /** What the CIB tells. */
 export function factsOf(working: WorkingSet, seenFrom: string): Facts {
-  const resources = resourcesOf(working);
-  const acknowledged = [...acknowledgements(working.cib).keys()];
+  const resources = withPrerequisites(working, resourcesOf(working));
   return {
     ...noFacts("running", seenFrom),
     dc: working.dcNode?.name ?? null,
@@ -42,7 +42,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     maintenance: working.config.maintenanceMode,
     stopAll: working.config.stopAll,
     ...plannedWork(working),
-    ...(acknowledged.length > 0 && { acknowledged }),
+    ...acknowledgedIn(working.cib),
     nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
     invalid: invalidResources(working),

@@ -33,10 +33,12 @@ export function fenceTargets(working: WorkingSet, resources: ResourceState[]): T
   return working.nodes
     .filter((node) => !node.isGuest)
     .map((node) => {
-      const usable = fencersOf(node, members).flatMap((other) =>
+      const fencers = fencersOf(node, members);
+      const usable = fencers.flatMap((other) => views.get(other)!.devices);
+      const sound = fencers.flatMap((other) =>
         views.get(other)!.devices.filter((device) => worksOn(other, device)),
       );
-      return target(configuration, node.name, usable);
+      return target(configuration, node.name, usable, sound);
     });
 }
 
@@ -48,10 +50,16 @@ function fencersOf(node: Node, members: Node[]): Node[] {
   return others.length > 0 ? others : members;
 }
 
-function target(configuration: Configuration, node: string, usable: FenceDevice[]): Target {
+/** The fencer also tries a device whose start or monitor has failed, and it may answer again. */
+function target(
+  configuration: Configuration,
+  node: string,
+  usable: FenceDevice[],
+  sound: FenceDevice[],
+): Target {
   const possible = usable.filter((device) => canFence(device, node) !== "no");
   if (!canFenceWith(configuration, node, possible)) return { node, fenceable: "no", devices: [] };
-  const certain = possible.filter((device) => canFence(device, node) === "yes");
+  const certain = sound.filter((device) => canFence(device, node) === "yes");
   const devices = plansWith(configuration, node, possible, "off")
     .flatMap(({ steps }) => steps)
     .flatMap(({ watchdog, attempts }) =>

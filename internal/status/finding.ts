@@ -26,7 +26,7 @@ export function finding(
     resources: isResource ? named : [],
     ...sentencesOf(
       {
-        text: say(`${kind}.text`, { subject }),
+        text: say(`${kind}.text`, { subject: subject || say("this-cluster") }),
         effect: asMessage(""),
         next: say(`${kind}.next`),
       },

@@ -2,8 +2,9 @@ import { ownerOf } from "../cib/mod.ts";
 import { say } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { diskStateText } from "../sbd/mod.ts";
-import { isAcknowledged } from "./acknowledged.ts";
+import { acknowledgementOf } from "./acknowledged.ts";
 import { finding, gravestFirst } from "./finding.ts";
+import { byCause } from "./held-down.ts";
 import { addressesCutOff } from "./link-addresses.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
 import { replicasBehind } from "./replication.ts";
@@ -15,11 +16,11 @@ const ORDER = Object.keys(FINDINGS);
 
 /** Whether all is well, and if not, what to do next. `checked` are the findings of `muster check`. */
 export function judge(facts: Facts, checked: readonly Finding[] = []): Overview {
-  const current = [...ofCluster(facts)].sort(
+  const current = byCause(facts, [...ofCluster(facts)]).sort(
     (a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind),
   );
   const counting = (all: Finding[]): Finding[] =>
-    gravestFirst(all).filter((each) => !isAcknowledged(each, facts.acknowledged));
+    gravestFirst(all).filter((each) => acknowledgementOf(each, facts) === null);
   const findings = counting([...current, ...checked]);
   const assessment = assess(facts, findings);
   // This older field has no value for "unknown", and must not say "ok" instead.
@@ -124,7 +125,7 @@ function ofFencing({ fencing, resources }: Facts): Finding[] {
 /** A device that passes its monitor may still be unable to switch a node. */
 function* ofFenceHistory({ fencing }: Facts, { name, state }: NodeState): Generator<Finding> {
   if (state === "unclean") return;
-  const own = fencing.history.filter(({ target }) => target === name);
+  const own = fencing.history.filter(({ target, cancelled }) => target === name && !cancelled);
   const off = own.find(({ action }) => action !== "on");
   const on = own.find(({ action }) => action === "on");
   if (off?.state === "pending") yield finding("being-fenced", name);
@@ -187,7 +188,7 @@ function ofNode(facts: Facts, node: NodeState): Finding[] {
   // Not even an old failure may lead to switching it off: it can be on the side that has the quorum.
   if (node.spared) return [finding("unclean-spared", name)];
   const last = facts.fencing.history.find(
-    (each) => each.target === name && each.state !== "pending",
+    (each) => each.target === name && each.state !== "pending" && !each.cancelled,
   );
   if (state === "unclean" && last?.state === "failed") {
     return [

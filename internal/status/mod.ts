@@ -1,4 +1,9 @@
-export { acknowledgementPair, acknowledgements } from "./acknowledged.ts";
+export {
+  acknowledgedIn,
+  acknowledgementOf,
+  acknowledgements,
+  setAcknowledgement,
+} from "./acknowledged.ts";
 export { ofChecks } from "./check-findings.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
@@ -22,6 +27,7 @@ export { failuresSince, failureText } from "./new-failures.ts";
 export { failuresOf, historyOf, pendingOperations, selectHistory } from "./operations.ts";
 export { Outages } from "./outages.ts";
 export { judgePartialView, withinSight } from "./partial-view.ts";
+export { primariesOf, type StartOrder, startOrderOf } from "./prerequisites.ts";
 export * from "./problem.ts";
 export * from "./questions.ts";
 export { replicasBehind } from "./replication.ts";

@@ -68,6 +68,12 @@ export const ResourceState = z
     cloned: z.boolean(),
     promotable: z.boolean(),
     managed: z.boolean(),
+    leftAlone: z
+      .boolean()
+      .optional()
+      .describe(
+        "An administrator has made it unmanaged, or has put it, its node or the cluster in maintenance",
+      ),
     endMaintenance: names
       .optional()
       .describe(
@@ -106,6 +112,9 @@ export const ResourceState = z
         "An instance is started; of a promotable clone, promoted unless promoted-max is 0. False while it fails its health check or has lost its network",
       ),
     instances: z.array(Instance),
+    waitsFor: names
+      .optional()
+      .describe("The resources that it needs, and that are out of service too"),
     replicas: z
       .array(
         z.object({
@@ -192,6 +201,7 @@ export const Fencing = z
           delegate: z.string().nullable(),
           completedMs: Moment.nullable(),
           exitReason: z.string().nullable(),
+          cancelled: z.boolean().optional().describe("It has not failed, but was called off"),
         }),
       )
       .describe("Newest first"),
@@ -358,6 +368,10 @@ export const Overview = z
       .array(Finding)
       .describe("The findings, the most severe first, without the acknowledged ones"),
     acknowledged: names.optional().describe("Ids and kinds of findings that are accepted"),
+    acknowledgedFor: z
+      .record(z.string(), names)
+      .optional()
+      .describe("By id: the causes, nodes and resources to which an acknowledgement is limited"),
     nodes: z.array(NodeState),
     resources: z.array(ResourceState),
     invalid: names.describe("Resources that are ignored, because their configuration is invalid"),

@@ -57,7 +57,7 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   }
   if (resource.unwatchedAs && resource.managed)
     yield finding("role-unwatched", id, resource.addMonitor, resource.unwatchedAs.join(", "));
-  if (resource.managed || facts.maintenance || kind === "blocked") return;
+  if (resource.managed || facts.maintenance || (kind === "blocked" && !resource.leftAlone)) return;
   const byNode = facts.nodes.some(
     (node) => node.maintenance && instances.some((each) => each.node === node.name),
   );

@@ -64,6 +64,18 @@ function endOfMaintenance(primitive: Resource, parents: Resource[]): string[] | 
   return [cls === "stonith" ? cls : "resource", "meta", withoutInstance(id), "maintenance=false"];
 }
 
+/** The scheduler also stops managing a resource that is blocked, or that no fence device protects. */
+function isLeftAlone({ config }: WorkingSet, copies: Resource[]): boolean {
+  const { meta } = copies[0]!;
+  const nodes = copies.flatMap(({ activeOn }) => activeOn);
+  return (
+    config.maintenanceMode ||
+    isTrue(meta.get("maintenance") ?? null) ||
+    !isTrue(meta.get("is-managed") ?? "true") ||
+    (nodes.length > 0 && nodes.every((node) => hostOf(node).maintenance))
+  );
+}
+
 function resourceState(working: WorkingSet, id: string, copies: Resource[]): ResourceState {
   const first = copies[0]!;
   const parents = parentsOf(first);
@@ -86,6 +98,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
     promotable,
     managed: copies.every((copy) => copy.managed),
+    ...(isLeftAlone(working, copies) && { leftAlone: true }),
     endMaintenance: endOfMaintenance(first, parents),
     unwatched: isUnwatched(first),
     unwatchedAs,
@@ -135,13 +148,25 @@ function unwatchedStates(primitive: Resource, instances: Instance[]): ResourceSt
   return roles.length > 0 && missed.length > 0 ? missed : undefined;
 }
 
-/** The words after `pcs` that add a monitor for the instances in a state. Each monitor needs its own interval. */
+/** The words after `pcs` that add a monitor for the instances in a state. It is like the resource's other monitor, but each needs its own interval. */
 export function monitorAddition(primitive: Resource, state: string): string[] {
-  const taken = monitorsOf(primitive).map(({ intervalMs }) => intervalMs / 1000);
-  const interval = [9, 8, 7].find((each) => !taken.includes(each)) ?? 6;
+  const monitors = monitorsOf(primitive).toSorted((a, b) => a.intervalMs - b.intervalMs);
+  const { intervalMs, xml } = monitors.find(({ enabled }) => enabled) ?? monitors[0]!;
+  let seconds = Math.ceil(intervalMs / 1000);
+  while (monitors.some((each) => each.intervalMs === 1000 * seconds)) seconds += 1;
+  const timeout = xml.has("timeout") ? [`timeout=${xml.get("timeout")}`] : [];
   const role = state.replace(/^./, (letter) => letter.toUpperCase());
   const noun = primitive.fenceDevice ? "stonith" : "resource";
-  return [noun, "op", "add", primitive.xml.id, "monitor", `interval=${interval}s`, `role=${role}`];
+  return [
+    noun,
+    "op",
+    "add",
+    primitive.xml.id,
+    "monitor",
+    `interval=${seconds}s`,
+    ...timeout,
+    `role=${role}`,
+  ];
 }
 
 /** The instances of a unique clone are counted apart, and added up here. */

@@ -149,12 +149,12 @@ test.each([
   expect<readonly string[]>(findings.map(({ kind }) => kind)).toEqual(found);
 });
 
-test("a device that could start only on its own target does not fence it", () => {
+test("a device that has failed to start may still fence", () => {
   const event = (copy: ClusterCopy): void => {
     for (const node of ["node2", "node3"])
       copy.setAttribute(node, "fail-count-f#start_0", "INFINITY");
   };
-  expect(kinds("", { event })).toBe("warning unfenceable failed-before");
+  expect(kinds("", { event })).toBe("warning failed-before");
 });
 
 test.each([
@@ -207,7 +207,7 @@ describe("a device that switches nothing off", () => {
 
 test.each([
   ["false", true, "warning unwatched"],
-  ["false", false, "ok unmanaged"],
+  ["false", false, "warning unmanaged"],
   ["true", true, "ok"],
 ])("a monitor with enabled=%s, managed: %p", (enabled, managed, told) => {
   const event = ({ cib }: ClusterCopy): void => {

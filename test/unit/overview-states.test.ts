@@ -111,7 +111,7 @@ test.each([
     FRAME,
     jsx(ResourceView, { configuration: NOTHING_CONFIGURED, overview, id, why: [], history: [] }),
   );
-  expect(page).toContain(`${id} is in maintenance`);
+  expect(page).toMatch(new RegExp(`${id} (is|are) in maintenance`));
   expect(page).toContain(`pcs ${command} maintenance=false`);
   expect(page).not.toContain("resource manage");
 });

@@ -26,9 +26,9 @@ const having = (web: Partial<ResourceState>): Facts => ({
 test.each<[string, string, Facts]>([
   ["ok", "", having({})],
   ["ok", "", having({ ...DOWN, disabled: true })],
-  ["ok", "unmanaged", having({ managed: false })],
+  ["warning", "unmanaged", having({ managed: false })],
   ["critical", "multiply-active unmanaged", having({ ...TWICE, multiplyActive: true })],
-  ["ok", "unmanaged", having({ ...TWICE, cloned: true })],
+  ["warning", "unmanaged", having({ ...TWICE, cloned: true })],
   ["warning", "failed-before", having({ failCounts: { node1: 1 } })],
   ["warning", "under-way", having({ ...DOWN, instances: [{ node: "node1", state: "starting" }] })],
   ["critical", "given-up", having({ ...DOWN, failCounts: { node1: 1 } })],
@@ -39,7 +39,7 @@ test.each<[string, string, Facts]>([
   ],
   [
     "critical",
-    "no-quorum not-running",
+    "no-quorum",
     { ...having({ ...DOWN, failCounts: { node1: 1 } }), quorate: false },
   ],
   ["critical", "stopped", noFacts("stopped", "node1")],

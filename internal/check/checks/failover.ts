@@ -1,6 +1,6 @@
 /** Single failures that the cluster would not survive. */
 
-import { shell } from "../../base/mod.ts";
+import { shell, withoutInstance } from "../../base/mod.ts";
 import { isMoveOrBan } from "../../cib/mod.ts";
 import { diagnoseLoss } from "../../explain/mod.ts";
 import { type ForecastWarning, lineage, warningMessage } from "../../forecast/mod.ts";
@@ -9,7 +9,7 @@ import { schedule } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import { type Simulated, unfitPlaces } from "../failures.ts";
-import type { Service } from "../services.ts";
+import { allPrimariesOf, type Service } from "../services.ts";
 import type { Check, Found } from "../types.ts";
 
 /** One failure of a cluster. */
@@ -29,9 +29,12 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     trait: "one-failure",
     *find({ cluster, failure, after, warnings }) {
       const { kind, subject } = failure;
-      const lost = failure.lost.filter((id) => !belongsTo(cluster, id, subject));
-      // The finding about maintenance mode says that nothing is recovered.
-      if (kind !== "node" || lost.length === 0 || cluster.working.config.maintenanceMode) return;
+      // The finding about the maintenance says that the cluster recovers nothing there.
+      if (kind !== "node" || cluster.members.some(({ maintenance }) => maintenance)) return;
+      const lost = failure.lost.filter(
+        (id) => !belongsTo(cluster, id, subject) && !needsUnmanaged(cluster, id),
+      );
+      if (lost.length === 0 || cluster.working.config.maintenanceMode) return;
       const isComplete = cluster.members.every(({ available }) => available);
       const lostTops = cluster.services
         .filter(({ id }) => lost.includes(id))
@@ -42,7 +45,12 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
       const cause =
         unfit.length === 0 && warnings.every(({ code }) => code === "promotes-stale")
           ? explained(cluster, after, { ...failure, lost })
-          : {};
+          : {
+              causes: [
+                ...unfit.map(({ node }) => `unfit:${node}`),
+                ...warnings.map(({ code }) => code),
+              ],
+            };
       yield {
         subject,
         nodes: [subject],
@@ -113,11 +121,12 @@ function explained(
   const decided = schedule(after, { ...options, explain: true, rules: "muster" });
   const diagnosis = diagnoseLoss(decided.working, lost[0]!, subject);
   if (diagnosis === null) return {};
-  const { why: detail, unpromoted, remedies } = diagnosis;
+  const { why: detail, unpromoted, remedies, causes } = diagnosis;
   const conditions = remedies.flatMap(({ first }) => first ?? []);
   if (remedies.length > 0)
     return {
       detail,
+      causes,
       commands: remedies.map(({ words }) => words),
       ...(conditions.length > 0 && {
         next: say("advice.run-this", { conditions: joined("comma-and", conditions)! }),
@@ -128,6 +137,7 @@ function explained(
   );
   return {
     detail,
+    causes,
     ...(isOfData
       ? { next: say("no-failover.check-replication") }
       : { next: say("no-failover.allow-elsewhere") }),
@@ -135,10 +145,21 @@ function explained(
   };
 }
 
+/** Whether a service, or one that it needs, is in maintenance or unmanaged. */
+function needsUnmanaged({ state, services, relations }: Cluster, name: string): boolean {
+  const id = withoutInstance(name);
+  const resource = services.find((each) => each.id === id)?.resource;
+  const primaries = resource ? allPrimariesOf(resource).map(({ xml }) => xml.id) : [];
+  return state.resources.some(
+    (each) =>
+      each.leftAlone && (primaries.includes(each.id) || relations.startsBefore(each.id, id)),
+  );
+}
+
 /**
  * Whether a resource is one node's own, as a local mount is: constraints tie it to that node, and
  * either another node has its counterpart, or the others do not even probe it. A single ban may
- * just have been forgotten.
+ * just have been forgotten. An instance of a unique clone is one too, if the limits of the clone leave it no other place.
  */
 function belongsTo({ services, working }: Cluster, id: string, node: string): boolean {
   const locations =
@@ -149,9 +170,12 @@ function belongsTo({ services, working }: Cluster, id: string, node: string): bo
     each.possible.length === 1 && own(each).length > 0 && !own(each).some(isMoveOrBan)
       ? each.possible[0]?.name
       : undefined;
-  const service = services.find((each) => each.id === id);
-  if (service === undefined || service.resource.top().isClone || homeOf(service) !== node)
-    return false;
+  const service = services.find((each) => each.id === withoutInstance(id));
+  if (service === undefined) return false;
+  const { clone, unique } = service.resource.top();
+  const others = service.possible.length - 1;
+  if (clone) return unique && others > 0 && clone.max > clone.nodeMax * others;
+  if (homeOf(service) !== node) return false;
   return (
     own(service).some((each) => (each.get("resource-discovery") ?? "always") !== "always") ||
     services.some((each) => each.agent === service.agent && (homeOf(each) ?? node) !== node)

@@ -131,7 +131,9 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
       fencing.clusterDevices
         .filter(
           ({ agent, parameters }) =>
-            parameters["method"]?.toLowerCase() === "cycle" && !isSbdAgent(agent),
+            parameters["method"]?.toLowerCase() === "cycle" &&
+            !isSbdAgent(agent) &&
+            !agent.startsWith("fence_heuristics_"),
         )
         .map(({ id }) => ({
           subject: id,

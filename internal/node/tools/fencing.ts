@@ -1,6 +1,6 @@
 /** Requests to the fencer, and its replies as the tools get them. */
 import { ExitCode, Limits } from "../../base/mod.ts";
-import type { FenceResult, FencerEffect } from "../../fencer/mod.ts";
+import { type FenceResult, type FencerEffect, STATUS_CANCELLED } from "../../fencer/mod.ts";
 import type { Parts } from "../parts.ts";
 import { DONE, failed, type Handler } from "./asked.ts";
 import type { FenceHistoryEntry, LocalAnswer } from "./local.ts";
@@ -93,5 +93,6 @@ export function historyEntries({ fencer }: Parts, node?: string): FenceHistoryEn
     delegate: record.delegate,
     completedMs: record.completedMs === 0 ? null : record.completedMs,
     exitReason: record.reason === "" ? null : record.reason,
+    ...(record.status === STATUS_CANCELLED && { cancelled: true }),
   }));
 }

@@ -141,6 +141,8 @@ export interface FenceHistoryEntry {
   delegate: string | null;
   completedMs: number | null;
   exitReason: string | null;
+  /** Pacemaker's tools show a fencing that was called off as failed. */
+  cancelled?: boolean;
 }
 
 export interface FenceHistoryReply {

@@ -69,7 +69,12 @@ export const ResourceView: FC<Props> = ({ overview, id, configuration, why, hist
         )}
       </div>
       <Actions id={id} first={first} isGroup={kind === "group"} />
-      <Findings findings={overview.findings.filter(({ subject }) => ids.has(subject))} />
+      <Findings
+        findings={overview.findings.filter(
+          ({ subject, includes = [], resources }) =>
+            ids.has(subject) || (includes.length > 0 && resources.some((id) => ids.has(id))),
+        )}
+      />
       <div class="card">
         <Matrix nodes={machines(overview)} resources={members} />
       </div>

@@ -431,7 +431,7 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     { resources: service("web").replace(/<op .*?>/, "") },
     "pcs resource op add web monitor",
   ],
-  ["no-promoted-monitor", { resources: promotable(service("web")) }, "interval=9s role=Promoted"],
+  ["no-promoted-monitor", { resources: promotable(service("web")) }, "interval=11s role=Promoted"],
   [
     "timeout-tight",
     { cib: (cib) => void cib.byId("web_last_0")!.set("exec-time", "18000") },

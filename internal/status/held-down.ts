@@ -1,0 +1,102 @@
+/** One finding for each cause: what is down only because of something else is listed in the finding about that. */
+import { shell } from "../base/mod.ts";
+import { type Message, nameList, say } from "../messages/mod.ts";
+import { messagesOf, sentencesOf } from "./finding.ts";
+import type { Facts, Finding, ResourceState } from "./model.ts";
+import { nounOf } from "./resource-findings.ts";
+
+/** These findings say that a resource is down, and not why. */
+const UNEXPLAINED = ["not-running", "not-promoted"];
+const DOWN = [...UNEXPLAINED, "blocked", "failed", "given-up"];
+const LEFT_ALONE = ["resource-maintenance", "unmanaged"];
+
+export function byCause({ resources }: Facts, findings: Finding[]): Finding[] {
+  const byId = new Map(findings.map((each) => [each.id, each]));
+  const states = new Map(resources.map((each) => [each.id, each]));
+  const about = (kinds: string[], subject: string): Finding | undefined =>
+    kinds.map((kind) => byId.get(`${kind}:${subject}`)).find((each) => each !== undefined);
+  const ofCluster = findings.find(({ kind }) => kind === "no-quorum" || kind === "no-device");
+
+  /** The resource at the end of the chain that a resource waits for. */
+  const rootOf = (resource: ResourceState, chain: ResourceState[] = []): ResourceState => {
+    if (chain.includes(resource)) return resources.find((each) => chain.includes(each))!;
+    const next = resource.waitsFor
+      ?.flatMap((id) => states.get(id) ?? [])
+      .find(({ id, disabled }) => disabled || about(DOWN, id));
+    return next && about(UNEXPLAINED, resource.id) ? rootOf(next, [...chain, resource]) : resource;
+  };
+  const maintenanceOf = ({ id, instances }: ResourceState): Finding | undefined =>
+    byId.get("maintenance-mode") ??
+    about(LEFT_ALONE, id) ??
+    instances.flatMap(({ node }) => about(["maintenance"], node) ?? [])[0];
+  /** The finding that tells the cause, or a name for a cause that has no finding of its own. */
+  const causeOf = (found: Finding): Finding | string => {
+    const { kind, subject, fix } = found;
+    const resource = states.get(subject);
+    if (LEFT_ALONE.includes(kind)) return (!resource?.leftAlone && ofCluster) || `${kind} ${fix}`;
+    if (resource === undefined || !DOWN.includes(kind)) return found;
+    const maintenance = resource.leftAlone && maintenanceOf(resource);
+    if (maintenance) return causeOf(maintenance);
+    const root = rootOf(resource);
+    const fault = about(DOWN, root.id);
+    // Maintenance excuses only the resources that are in it.
+    if (fault === undefined || root.leftAlone) return root.disabledBy ?? root.id;
+    return (UNEXPLAINED.includes(fault.kind) && ofCluster) || fault;
+  };
+
+  const told = new Map<Finding, Finding>();
+  for (const [cause, all] of Map.groupBy(findings, causeOf)) {
+    const first =
+      typeof cause === "string" ? (all.find(({ kind }) => !DOWN.includes(kind)) ?? all[0]!) : cause;
+    const others = all.filter((each) => each !== first);
+    const root = UNEXPLAINED.includes(first.kind) ? rootOf(states.get(first.subject)!) : undefined;
+    const isDisabled = root?.disabled && root.id !== first.subject;
+    told.set(first, isDisabled ? behind(root, first, others) : together(first, others));
+  }
+  return findings.flatMap((each) => told.get(each) ?? []);
+}
+
+function together(first: Finding, others: Finding[]): Finding {
+  if (others.length === 0) return first;
+  const held = others.filter(({ kind }) => DOWN.includes(kind));
+  const alike = [first, ...others].filter(({ kind }) => LEFT_ALONE.includes(kind));
+  const what =
+    alike.length > 1 && alike[0] === first
+      ? say(first.kind === "unmanaged" ? "unmanaged.several" : "resource-maintenance.several", {
+          resources: namesOf(alike),
+        })
+      : messagesOf(first).text;
+  if (held.length === 0) return reworded(first, others, what);
+  const code = first.severity === "critical" ? "held-down.by-fault" : "held-down.in-maintenance";
+  return { ...reworded(first, others, say(code, { what, held: namesOf(held) })), trait: "outage" };
+}
+
+function behind(disabled: ResourceState, first: Finding, others: Finding[]): Finding {
+  const id = disabled.disabledBy ?? disabled.id;
+  const what = say("held-down.disabled", { id });
+  const text = say("held-down.by-fault", { what, held: namesOf([first, ...others]) });
+  const command = [nounOf(disabled), "enable", id];
+  return {
+    ...reworded(first, others, text, say("held-down.enable")),
+    causes: [`disabled:${id}`],
+    command,
+    fix: shell`pcs ${command}`,
+  };
+}
+
+function reworded(first: Finding, others: Finding[], text: Message, next?: Message): Finding {
+  const messages = messagesOf(first);
+  return {
+    ...first,
+    ...sentencesOf(
+      { ...messages, text, next: next ?? messages.next },
+      messages.detail ?? first.detail,
+    ),
+    resources: [...new Set([first, ...others].flatMap(({ resources }) => resources))],
+    ...(others.length > 0 && { includes: others.map(({ id }) => id) }),
+  };
+}
+
+function namesOf(findings: Finding[]): ReturnType<typeof nameList> {
+  return nameList(findings.map(({ subject }) => subject));
+}
