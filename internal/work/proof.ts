@@ -14,6 +14,8 @@ interface Instance {
   place: { resource: string; node: string };
   /** Of the checks that its node makes. */
   reports: CheckReport[];
+  /** A check has not reported: it is new, or the node is too old to make it. */
+  lacksReport: boolean;
 }
 
 function instancesIn(working: WorkingSet): Instance[] {
@@ -21,17 +23,19 @@ function instancesIn(working: WorkingSet): Instance[] {
     .flatMap(primitivesOf)
     .filter(({ fenceDevice, startPending }) => !fenceDevice && !startPending)
     .flatMap((instance) =>
-      liveNodes(instance).map(({ name: node }) => ({
-        key: `${instance.xml.id} ${node} ${instance.currentRole}`,
-        place: { resource: instance.xml.id, node },
-        reports: checkReportsOf(working, instance).filter(
-          (each) => each.node === node && each.state !== "unknown",
-        ),
-      })),
+      liveNodes(instance).map(({ name: node }) => {
+        const all = checkReportsOf(working, instance).filter((each) => each.node === node);
+        return {
+          key: `${instance.xml.id} ${node} ${instance.currentRole} ${all.map(({ check }) => check)}`,
+          place: { resource: instance.xml.id, node },
+          reports: all.filter(({ state }) => state !== "unknown"),
+          lacksReport: all.some(({ state, miss }) => state === "unknown" && miss === undefined),
+        };
+      }),
     );
 }
 
-/** Follows the services that start or change their role after `before`. */
+/** Follows the services that start, change their role or get a check after `before`. */
 export class Watch {
   #sinceMs: Map<string, number>;
   /** What has failed since before the job may be what the job is to repair. */
@@ -50,13 +54,15 @@ export class Watch {
   unproved(working: WorkingSet, nowMs: number, ids?: ReadonlySet<string>): Message[] {
     const all = instancesIn(working).filter(({ place }) => ids?.has(place.resource) ?? true);
     this.#sinceMs = new Map(all.map(({ key }) => [key, this.#sinceMs.get(key) ?? nowMs]));
-    return all.flatMap(({ key, place, reports }) => {
+    return all.flatMap(({ key, place, reports, lacksReport }) => {
       const open = reports.find(({ state }) => state !== "passing");
       if (open !== undefined && !(open.state === "failing" && this.#excused.has(key)))
         return say("work.not-healthy", { ...place, why: missMessage(open.miss) });
       // A service can pass its check, and still die a few seconds after each start.
       const watchedMs = nowMs - this.#sinceMs.get(key)!;
-      return watchedMs >= this.#watchMs ? [] : say("work.watching", place);
+      return watchedMs >= (lacksReport ? WATCH_MS : this.#watchMs)
+        ? []
+        : say("work.watching", place);
     });
   }
 }

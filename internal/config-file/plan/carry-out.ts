@@ -53,7 +53,8 @@ export async function carryOut(
     return failed(
       "A resource cannot be renamed without quorum: the missing nodes may run it under its old name.",
     );
-  const stopping = await write(env, stored, withStops(stored, leaving, waiting.nowMs()));
+  const leaseEndMs = lock?.leaseEndMs ?? ((): number => waiting.nowMs() + LEASE_MS);
+  const stopping = await write(env, stored, withStops(stored, leaving, leaseEndMs()));
   if (!stopping.ok) return stopping;
   const stopsIn = (cib: Element): Element[] => applyStopsIn(cib, versionOf(stored));
   await lock?.keep(stopsIn);
@@ -65,7 +66,7 @@ export async function carryOut(
     const undone = await lock?.edit((cib) => stopsIn(cib).map((set) => removeStop(set, stored)));
     const undoing = undone?.ok
       ? "The resources that were stopped for this change start again."
-      : `If the change was not made, the resources that were stopped for it start again within ${LEASE_MS / 1000} s.`;
+      : `If the change was not made, the resources that were stopped for it start again within ${Math.round((leaseEndMs() - waiting.nowMs()) / 1000)} s.`;
     return err({ ...done.error, next: `${done.error.next} ${undoing}` });
   }
   for (const name of draft.deleted.flatMap(remoteNodeOf))
@@ -78,7 +79,7 @@ function failed(cause: string): Result<never, Failure> {
 }
 
 /** The stops belong to the version of `stored`, on which only one apply can build. */
-function withStops(stored: Element, leaving: readonly string[], nowMs: number): Element {
+function withStops(stored: Element, leaving: readonly string[], endMs: number): Element {
   const cib = stored.clone();
   for (const set of applyStopsIn(cib)) set.remove();
   const ids = new IdProvider(cib);
@@ -89,7 +90,7 @@ function withStops(stored: Element, leaving: readonly string[], nowMs: number): 
       resource.append(
         new Element("meta_attributes", { id: ids.allocate(`${id}-meta_attributes`) }),
       );
-    resource.append(applyStop(id, versionOf(stored), nowMs + LEASE_MS));
+    resource.append(applyStop(id, versionOf(stored), endMs));
   }
   return cib;
 }

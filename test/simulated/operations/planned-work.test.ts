@@ -264,3 +264,16 @@ test("the lease grows on a node that renews it late", async () => {
   const pause = () => site.pause(stallsMs.shift() ?? 45_000);
   expect(await drillAt({ ...site, pause })).toBeNull();
 });
+
+test("a health check that is new to a running service is waited for, also before its first report", async () => {
+  const { cluster, holder } = new Site({});
+  const { cib, time } = (await siteOn(cluster, "node1").look())!;
+  const without = (name: RegExp) => {
+    const copy = cib.clone();
+    for (const pair of copy.descendants("nvpair")) if (name.test(pair.get("name")!)) pair.remove();
+    return snapshotOf(copy, time, "node1").working;
+  };
+  const watch = new Watch(without(/^health-check$|^#check-service/), 0);
+  expect(firstOf(watch.unproved(without(/^#check-service/), 0))).toContain(holder);
+  expect(watch.unproved(without(/^$/), 1_000)).toEqual([]);
+});
