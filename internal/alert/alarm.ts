@@ -230,13 +230,19 @@ function updated(
   const fresh = [...present].flatMap(([key, found]) =>
     keys.has(key) ? [] : { ...blank(nowMs), key, checked: isOfCheck(found) },
   );
+  const heldDown = new Set(
+    overview.findings.flatMap(({ includes, resources }) =>
+      includes === undefined ? [] : resources.map((id) => `resource:${id}`),
+    ),
+  );
   const all = [...known, ...fresh].map((problem): Problem => {
     const found = present.get(problem.key);
     const level = levelOf(found, overview);
-    // What cannot be seen now, or is only just starting, is not over.
+    // What cannot be seen now, is listed under another cause, or is only just starting, is not over.
     const isUnknown =
       overview.engine !== "running" ||
       (problem.checked && !isChecked) ||
+      (found === undefined && heldDown.has(problem.key)) ||
       found?.kind === "under-way";
     if (level === problem.level || (level < problem.level && isUnknown)) return problem;
     // After so long, its return is no flapping.

@@ -235,3 +235,13 @@ test("of the accounts of a reset, the fullest is told once, and a silent node is
     ),
   ).toEqual({ incidents: whole, unheard: undefined });
 });
+
+test("a service that is listed under another cause is not resolved", () => {
+  const see = watcher();
+  const cause = { ...finding("given-up", "disk"), includes: [DOWN.id], resources: ["disk", "web"] };
+  expect([see(60, [DOWN]), see(120, [cause]), see(60, [])]).toEqual([
+    ["not-running"],
+    ["given-up"],
+    ["over 0,over 0"],
+  ]);
+});
