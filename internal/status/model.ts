@@ -68,6 +68,12 @@ export const ResourceState = z
     cloned: z.boolean(),
     promotable: z.boolean(),
     managed: z.boolean(),
+    leftAlone: z
+      .boolean()
+      .optional()
+      .describe(
+        "An administrator has made it unmanaged, or has put it, its node or the cluster in maintenance",
+      ),
     endMaintenance: names
       .optional()
       .describe(
@@ -106,6 +112,18 @@ export const ResourceState = z
         "An instance is started; of a promotable clone, promoted unless promoted-max is 0. False while it fails its health check or has lost its network",
       ),
     instances: z.array(Instance),
+    dueOn: names
+      .optional()
+      .describe(
+        "While it is out of service: the nodes on which the cluster is about to start or promote it",
+      ),
+    repaired: z
+      .boolean()
+      .optional()
+      .describe("It has failed, but not lately, and no node is barred to it for that"),
+    waitsFor: names
+      .optional()
+      .describe("The resources that it needs, and that are out of service too"),
     replicas: z
       .array(
         z.object({
@@ -192,6 +210,7 @@ export const Fencing = z
           delegate: z.string().nullable(),
           completedMs: Moment.nullable(),
           exitReason: z.string().nullable(),
+          cancelled: z.boolean().optional().describe("It has not failed, but was called off"),
         }),
       )
       .describe("Newest first"),
@@ -235,6 +254,12 @@ export const Finding = z
     id: z.string().describe("`kind`, or `kind:subject`; it never changes"),
     kind: z.string().describe("'muster help checks' lists them"),
     severity: z.enum(["critical", "warning", "notice"]),
+    basis: z
+      .enum(["observed", "computed", "guessed"])
+      .optional()
+      .describe(
+        "observed: a node, agent or device has shown it; computed: it follows from the configuration by the cluster's own rules; guessed: it is inferred from names and parameters, and is always a notice",
+      ),
     trait: z
       .enum(["outage", "incomplete", "unnoticed", "cannot-run", "one-failure", "incidental"])
       .optional()
@@ -244,6 +269,12 @@ export const Finding = z
     subject: z.string().describe("A node, a resource, an agent, or empty"),
     nodes: names,
     resources: names,
+    causes: names
+      .optional()
+      .describe("Codes that tell apart the causes of findings with the same id"),
+    includes: names
+      .optional()
+      .describe("The ids of the findings that have the same cause, and are not listed separately"),
     text: z.string(),
     detail: z.string(),
     effect: z.string().describe("What would happen; empty where the text says it"),
@@ -346,6 +377,10 @@ export const Overview = z
       .array(Finding)
       .describe("The findings, the most severe first, without the acknowledged ones"),
     acknowledged: names.optional().describe("Ids and kinds of findings that are accepted"),
+    acknowledgedFor: z
+      .record(z.string(), names)
+      .optional()
+      .describe("By id: the causes, nodes and resources to which an acknowledgement is limited"),
     nodes: z.array(NodeState),
     resources: z.array(ResourceState),
     invalid: names.describe("Resources that are ignored, because their configuration is invalid"),

@@ -19,6 +19,6 @@ export {
   recentPart,
 } from "./gather.ts";
 export { packPart } from "./pack.ts";
-export { readIncidents, readLogs } from "./recent.ts";
+export { lastIncidents, readIncidents, readLogs } from "./recent.ts";
 export { partsOf } from "./sandbox.ts";
 export { saveIncident } from "./save.ts";
