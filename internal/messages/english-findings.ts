@@ -193,6 +193,10 @@ export const ENGLISH_FINDINGS = {
   "fencing-off.text": "Fencing is off",
   "given-up.next": "Repair the cause, then clean up.",
   "given-up.text": "{subject} is not running after a failure",
+  "held-down.by-fault": "{what}, which keeps {held} down",
+  "held-down.disabled": "{id} is disabled",
+  "held-down.enable": "Disable these resources too, or enable what they need.",
+  "held-down.in-maintenance": "{what}, with {held} out of service",
   "hidden.next": "Ask for a role that may read the nodes and the status.",
   "hidden.text": "The ACLs hide the cluster's state from you",
   "hostname-differs.effect":
@@ -386,6 +390,7 @@ export const ENGLISH_FINDINGS = {
   "replica-behind.text": "A replica of {subject} is not in sync",
   "resource-maintenance.next":
     "The cluster recovers no failure there until you end the maintenance.",
+  "resource-maintenance.several": "{resources} are in maintenance",
   "resource-maintenance.text": "{subject} is in maintenance",
   "ring-without-key.effect":
     "Whoever can send packets from a node's address can disturb the cluster.",
@@ -403,6 +408,8 @@ export const ENGLISH_FINDINGS = {
   "rolling-stopped.next":
     "Repair the cause, and then resume or cancel the run. Until then, no other planned work can start.",
   "rolling-stopped.text": "A rolling restart has stopped at {subject}",
+  "own-turn.next": "Ask another node for the state of the cluster.",
+  "own-turn.text": "{subject} is out of the cluster for a rolling restart",
   "rolling.next": "Leave that node alone until its turn is over.",
   "rolling.text": "A rolling restart is under way, and it is the turn of {subject}",
   "sbd-differs.effect": "A node can miss its poison pill, and count as fenced while it runs.",
@@ -486,6 +493,7 @@ export const ENGLISH_FINDINGS = {
     "{id} uses {path}, but may start before {storage}, which provides that path",
   "surplus-instances.next": "If this lasts, stop the extra ones by hand, then refresh it.",
   "surplus-instances.text": "{subject} has more instances than clone-max allows",
+  "this-cluster": "The cluster",
   "tie-breaker-without-waiting.effect": "After an even split, both sides can get quorum.",
   "tie-breaker-without-waiting.next": "While the cluster is stopped, turn wait_for_all on.",
   "tie-breaker-without-waiting.text": "auto_tie_breaker is on without wait_for_all",
@@ -493,8 +501,9 @@ export const ENGLISH_FINDINGS = {
     "Under load the operation could time out, which counts as a failure. If a stop times out, the node is fenced.",
   "timeout-tight.next": "Raise the timeout.",
   "timeout-tight.text": "The {task} of {id} took {took}, and its timeout is {timeout}",
-  "unchecked.next": "Run muster check there as root to see whether a failover would work.",
-  "unchecked.text": "There is no current result of muster check on {subject}",
+  "unchecked.next":
+    "A new check runs when the cluster is at rest. If this lasts, run muster check as root.",
+  "unchecked.text": "{subject} has no current result of muster check yet",
   "unclean-spared.next":
     "The node may still be running its services. The cluster fences a node only when the cluster has quorum, a fence device and at least one managed resource.",
   "unclean-spared.text": "{subject} is unclean, and the cluster is not allowed to fence it now",
@@ -512,6 +521,7 @@ export const ENGLISH_FINDINGS = {
     "Remove pacemaker.service and multi-user.target from the unit's After=.",
   "unit-after-cluster.text": "{id} has a unit that is ordered after the cluster",
   "unmanaged.next": "The cluster does not recover it until you manage it again.",
+  "unmanaged.several": "{resources} are unmanaged",
   "unmanaged.text": "{subject} is unmanaged",
   "unsaved.next":
     "Changes are in effect, but may be lost in a restart. Check the disk of /var/lib/pacemaker/cib.",

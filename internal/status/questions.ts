@@ -244,7 +244,15 @@ export const ServiceOutput = z.object({
 export type ServiceOutput = z.infer<typeof ServiceOutput>;
 
 /** For `muster check`. `node` is the cluster's name for the node that is asked. */
-export const ReportRequest = z.object({ node: Id, budgetMs: z.number().min(0).max(600_000) });
+export const ReportRequest = z.object({
+  node: Id,
+  budgetMs: z.number().min(0).max(600_000),
+  /** Agents and fence devices that have answered well are not asked the same again. */
+  reuses: z.boolean().optional(),
+});
+
+/** For the built-in alert: what the node has seen since its last engine was cut off, if that was after `afterMs`. */
+export const IncidentsRequest = z.object({ node: Id, afterMs: z.number() });
 
 /** An init script can be named by its path, which would tell of any file. */
 export const AgentsRequest = z.object({
@@ -285,6 +293,7 @@ export interface Questions {
   log: [input: LogRequest, answer: LogExcerpt];
   serviceOutput: [input: OutputRequest, answer: ServiceOutput];
   nodeReport: [input: z.infer<typeof ReportRequest>, answer: object];
+  lastIncidents: [input: z.infer<typeof IncidentsRequest>, answer: object];
   agentStates: [input: z.infer<typeof AgentsRequest>, answer: object];
   /** The same as `recheck`, but only if the last result is outdated. */
   refreshCheck: [input: null, answer: boolean];
