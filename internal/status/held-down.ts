@@ -7,7 +7,7 @@ import { nounOf } from "./resource-findings.ts";
 
 /** These findings say that a resource is down, and not why. */
 const UNEXPLAINED = ["not-running", "not-promoted"];
-const DOWN = [...UNEXPLAINED, "blocked", "failed", "given-up"];
+const DOWN = ["promotion-waits", ...UNEXPLAINED, "blocked", "failed", "given-up"];
 const LEFT_ALONE = ["resource-maintenance", "unmanaged"];
 
 export function byCause({ resources }: Facts, findings: Finding[]): Finding[] {

@@ -49,6 +49,7 @@ const OF_CLUSTERS: Step[] = [
   ...["database", "pair", "faults", "restore", "guards"].map((part) =>
     inLab(`rolling-${part}`, `rolling ${part}`),
   ),
+  ...["database-faults", "database-life"].map(ours),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
   inLab("check", "check local mistakes failures pair guides size"),
   ...["sbd", "quorum-device", "sites", "moments", "commands", "edges", "signals"].map(ours),
