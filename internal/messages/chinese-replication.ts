@@ -2,6 +2,8 @@ import type { ENGLISH_REPLICATION } from "./english-replication.ts";
 
 export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, string> = {
   "replica.on": "{node}：{what}",
+  "replica.next":
+    "只要没有磁盘已满或链路过慢之类的阻碍，备库会自行追上。在此之前，计划内的操作会等待。",
   "replica.lag": "落后 {mebibytes} MiB",
   "replica.late": "落后数秒",
   "replica.starting": "数据库服务正在启动",

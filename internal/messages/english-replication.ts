@@ -1,6 +1,8 @@
 /** About standbys whose agent measures their lag and repairs them. */
 export const ENGLISH_REPLICATION = {
   "replica.on": "{node}: {what}",
+  "replica.next":
+    "The standby catches up by itself unless something hinders it, such as a full disk or a slow link. Planned work waits until then.",
   "replica.lag": "{mebibytes} MiB behind",
   "replica.late": "some seconds behind",
   "replica.starting": "its server is starting",

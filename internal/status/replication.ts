@@ -1,6 +1,6 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
 import { asMessage, joined, type Message, say } from "../messages/mod.ts";
-import { finding, sentencesOf } from "./finding.ts";
+import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 
 type Replica = NonNullable<ResourceState["replicas"]>[number];
@@ -16,12 +16,13 @@ export function replicasBehind({ resources }: Facts): Finding[] {
         state === "behind" && (serving || hindrance === undefined || hindrance.step === "failing"),
     );
     if (behind.length === 0) return [];
-    const isMeasured = behind.some((each) => each.hindrance ?? each.lagBytes !== undefined);
+    const evidence = behind.map((each) => `${each.node}: ${each.evidence}`).join(", ");
+    const nodes = behind.map(({ node }) => node);
+    const found = { ...finding("replica-behind", id, [], evidence), nodes };
+    if (!behind.some((each) => each.hindrance ?? each.lagBytes !== undefined)) return found;
     const reasons = behind.map((each) => say("replica.on", { node: each.node, what: why(each) }));
-    const detail = isMeasured
-      ? joined("comma", reasons)!
-      : behind.map(({ node, evidence }) => `${node}: ${evidence}`).join(", ");
-    return { ...finding("replica-behind", id, [], detail), nodes: behind.map(({ node }) => node) };
+    const { text } = messagesOf(found);
+    return { ...found, ...worded(text, say("replica.next"), joined("comma", reasons)!) };
   });
 }
 
@@ -91,6 +92,10 @@ function anyOf([first = "", ...rest]: string[]): Message {
     : say("promotion-waits.either", { first, second: anyOf(rest) });
 }
 
-function worded(text: Message, next: Message): ReturnType<typeof sentencesOf> {
-  return sentencesOf({ text, effect: asMessage(""), next }, "");
+function worded(
+  text: Message,
+  next: Message,
+  detail: Message | "" = "",
+): ReturnType<typeof sentencesOf> {
+  return sentencesOf({ text, effect: asMessage(""), next }, detail);
 }
