@@ -1,13 +1,12 @@
-/** Tries the command of each finding on a copy of the cluster, now and under each single failure. */
+/** Tries the command of each finding on a copy of the cluster. */
 
-import { interruptions, type Losses, newLosses } from "../explain/mod.ts";
+import { interruptions } from "../explain/mod.ts";
 import { type ClusterCopy, costsData, warningMessage } from "../forecast/mod.ts";
 import { joined, type Message, say } from "../messages/mod.ts";
 import type { Finding } from "../status/mod.ts";
 import { messagesOf, sentencesOf } from "../status/mod.ts";
 import type { Cluster } from "./cluster.ts";
-import { clusterOf, withSurvey } from "./cluster.ts";
-import { Simulator, singleFailures } from "./failures.ts";
+import { Simulator } from "./failures.ts";
 import { withNote } from "./run.ts";
 
 /** Runs a command of pcs, or a tool, against the copy alone; false if it is refused. */
@@ -63,7 +62,6 @@ class Trials {
   readonly #run: RunOnCopy;
   #placesLeft = MOST_SIMULATED_PLACES;
   #simulator: Simulator | undefined;
-  #losses: Losses | undefined;
 
   constructor(cluster: Cluster, run: RunOnCopy) {
     this.#cluster = cluster;
@@ -72,8 +70,9 @@ class Trials {
 
   async judge(commands: readonly string[][]): Promise<Verdict> {
     if (commands.length === 0) return { notes: [] };
-    if (!this.#afford(1)) return { notes: [NOT_TRIED] };
     const cluster = this.#cluster;
+    this.#placesLeft -= cluster.state.nodes.length * cluster.state.resources.length;
+    if (this.#placesLeft < 0) return { notes: [NOT_TRIED] };
     this.#simulator ??= new Simulator(cluster);
     const copy = this.#simulator.copy();
     for (const words of commands) {
@@ -87,49 +86,18 @@ class Trials {
         notes: [say("advice.not-safe"), warningMessage(harm)],
         isHarmful: true,
       };
-    // The ring's votes are those from before the command, which may start a node.
-    const changed = clusterOf({
-      cib: copy.cib,
-      conf: cluster.conf,
-      options: { ...cluster.options, votes: null },
-    });
-    const after = withSurvey(changed, { reports: cluster.reports, silent: cluster.silent });
     const caused = steps.filter(({ anyway }) => !anyway);
     const effects = [
       ...caused
         .filter(({ action }) => action === "fence")
         .map(({ node }) => say("advice.would-be-fenced", { node })),
-      ...interruptions(cluster.working, after.working, caused),
+      ...interruptions(cluster.working, copy.settle(), caused),
     ];
-    const simulates = this.#afford(2 * cluster.working.nodes.length);
-    if (simulates) {
-      this.#losses ??= lossesIn(cluster);
-      effects.push(...newLosses(cluster.working, this.#losses, lossesIn(after)));
-    }
     return {
       notes: [
         ...(effects.length > 0 ? [say("advice.effects", { effects })] : []),
         ...coded.map(warningMessage),
-        ...(simulates ? [] : [say("advice.failovers-not-simulated")]),
       ],
     };
   }
-
-  #afford(simulations: number): boolean {
-    const { nodes, resources } = this.#cluster.state;
-    const cost = simulations * nodes.length * resources.length;
-    if (cost > this.#placesLeft) return false;
-    this.#placesLeft -= cost;
-    return true;
-  }
-}
-
-/** The loss of a node's last link counts with the loss of that node. */
-function lossesIn(cluster: Cluster): Losses {
-  const losses = new Map<string, string[]>();
-  for (const { failure } of singleFailures(cluster)) {
-    const name = failure.subject || `the ${failure.kind}`;
-    losses.set(name, [...new Set([...(losses.get(name) ?? []), ...failure.lost])]);
-  }
-  return losses;
 }

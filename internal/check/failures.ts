@@ -28,6 +28,7 @@ import {
 import { Element } from "../xml/mod.ts";
 import { type Cluster, namesOf } from "./cluster.ts";
 import { failedRun, unanswered, unfenceableWithout } from "./device-answers.ts";
+import { refusalsIn } from "./refusals.ts";
 import { sbdTimeoutsOf } from "./report.ts";
 import { listed } from "./text.ts";
 
@@ -165,8 +166,11 @@ export class Simulator {
 }
 
 /** Where a start would fail, by what the nodes have reported. */
-export function unfitPlaces({ reports, services }: Cluster): { resource: string; node: string }[] {
-  return reports.flatMap(({ node, invalid, brokenConfigs, agents }) => {
+export function unfitPlaces(cluster: Cluster): { resource: string; node: string }[] {
+  const { reports, services } = cluster;
+  const proofs = refusalsIn(cluster).filter(({ isProof }) => isProof);
+  return reports.flatMap(({ node, brokenConfigs, agents }) => {
+    const invalid = proofs.filter((each) => each.node === node);
     const refused = new Set([...invalid, ...brokenConfigs].map(({ resource }) => resource));
     return services
       .filter(

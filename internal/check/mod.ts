@@ -7,6 +7,7 @@ export { type Cluster, type ClusterInput, clusterOf, isLoopback, withSurvey } fr
 export type { SingleFailure } from "./failures.ts";
 export { BOOT_PATHS, bootRivals, type Need, needKey } from "./needs.ts";
 export { dependentServices, type NodePlan, planFor, type Validation } from "./plan.ts";
+export { gist } from "./refusals.ts";
 export {
   type AgentState,
   AgentStates,

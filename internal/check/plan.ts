@@ -9,6 +9,7 @@ import {
   resourceParameters,
   type WorkingSet,
 } from "../scheduler/mod.ts";
+import { needsAdvice } from "./checks/settings.ts";
 import { type Need, needsOf } from "./needs.ts";
 import { type ServiceFiles, serviceFilesOf } from "./service-files.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service, servicesOf } from "./services.ts";
@@ -23,10 +24,14 @@ export interface Validation {
   agent: string;
   /** With the meta attributes, as `CRM_meta_NAME`. */
   parameters: Record<string, string>;
+  /** They run on this node, so the result only shows how far the agent's validation can be trusted. */
+  inUse: boolean;
 }
 
 export interface NodePlan {
   agents: string[];
+  /** The agents whose advice on intervals and timeouts a finding needs. */
+  advisers: string[];
   units: string[];
   validations: Validation[];
   /** Commands by which services test their own configuration files. */
@@ -48,6 +53,9 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
   const alerts = working.cib.first("configuration")?.first("alerts")?.elements("alert") ?? [];
   return {
     agents: [...new Set(own.map(({ agent }) => agent))],
+    advisers: [
+      ...new Set(own.filter((each) => needsAdvice(working, each)).map(({ agent }) => agent)),
+    ],
     units: [...new Set([...CLUSTER_UNITS, ...all.flatMap(unitsOf)])],
     validations: node === undefined ? [] : validations(working, own, node),
     configTests: own.flatMap((service) => {
@@ -72,24 +80,31 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
 }
 
 /**
- * A resource that runs has shown that it is valid. One that must run with something that is elsewhere
- * cannot show it: its agent would miss the files, the address or the daemon.
+ * A resource that must run with something that is elsewhere cannot be validated: its agent would miss the
+ * files, the address or the daemon. One that runs here is validated for comparison with the other nodes.
  */
 function validations(working: WorkingSet, services: Service[], node: Node): Validation[] {
   if (node.maintenance) return [];
   const due = services
-    .filter((service) => needsValidation(service, node))
-    .filter(({ resource }) => missingOn(node, resource).length === 0)
-    .map(({ id, agent, resource }) => ({
+    .filter((service) =>
+      (service.activeOn.includes(node) ? service.possible : [node]).some(
+        (each) => needsValidation(service, each) && missingOn(each, service.resource).length === 0,
+      ),
+    )
+    .map(({ id, agent, resource, activeOn }) => ({
+      inUse: activeOn.includes(node),
       id,
       agent,
       parameters: parametersOf(working, resource, node),
     }));
-  const alike = Map.groupBy(due, ({ agent, parameters }) => JSON.stringify([agent, parameters]));
+  const alike = Map.groupBy(due, ({ agent, parameters, inUse }) =>
+    JSON.stringify([agent, parameters, inUse]),
+  );
   return [...alike.values()].map((same) => ({
     resources: same.map(({ id }) => id),
     agent: same[0]!.agent,
     parameters: same[0]!.parameters,
+    inUse: same[0]!.inUse,
   }));
 }
 

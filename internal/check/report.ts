@@ -34,6 +34,19 @@ const DeviceAnswer = z.object({
 });
 export type DeviceAnswer = z.infer<typeof DeviceAnswer>;
 
+/** `sinceMs` is when the validation first failed in this way, by the node's clock. */
+const Refusal = z.object({
+  resource: z.string(),
+  reason: z.string(),
+  sinceMs: z.number().optional(),
+});
+
+const Advised = z.object({
+  name: z.string(),
+  interval: z.string().nullable(),
+  timeout: z.string().nullable(),
+});
+
 const Space = z.object({ path: z.string(), freeBytes: z.number(), totalBytes: z.number() });
 
 export const NodeReport = z.object({
@@ -59,9 +72,13 @@ export const NodeReport = z.object({
   agents: AgentStates,
   /** The units that exist, of those that matter. Empty without systemd. */
   units: z.record(z.string(), Unit),
-  /** The resources whose `validate-all` failed, and those for which the time ran out. */
-  invalid: z.array(z.object({ resource: z.string(), reason: z.string() })),
+  /** The resources whose `validate-all` failed: those that do not run here, and those that do. */
+  invalid: z.array(Refusal),
+  invalidInUse: z.array(Refusal).optional(),
+  /** The resources for which the time ran out. */
   unvalidated: texts,
+  /** The operations that agents advise, for the agents that the plan names. */
+  advised: z.record(z.string(), z.array(Advised)).optional(),
   /** The resources whose program refuses its own configuration file. */
   brokenConfigs: z.array(z.object({ resource: z.string(), file: z.string(), reason: z.string() })),
   /** What resources need, such as `path /etc/app.conf`: null if it is missing, and `uid:gid` for a user. */

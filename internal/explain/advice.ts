@@ -13,13 +13,14 @@ import { joined, type Message, say } from "../messages/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { commandOf, expectVotes, type Remedy } from "./remedies.ts";
-import { interruptions, type Losses, lossesByNode, newLosses } from "./side-effects.ts";
+import { interruptions } from "./side-effects.ts";
 
 const COMMANDS_MAX = 6;
 /** A trial costs by the size of the CIB: all of them together may go through so many elements. */
 const ELEMENTS_MAX = 60_000;
 /** A resource's score on a node costs about this much of an element. */
 const ELEMENTS_PER_SCORE = 0.1;
+const PLAIN: readonly Remedy["code"][] = ["reset-meta", "set-property", "clear-move"];
 const TRIALS = { least: 4, most: 150 };
 
 /** What the user is after, and what might bring it about, in any state of the cluster. */
@@ -41,7 +42,6 @@ export class Adviser {
   readonly #interruptions = new Map<string, Message[][]>();
   /** The plans that would promote a replica which is not in sync. */
   readonly #harmful = new Set<string>();
-  readonly #losses = new Map<WorkingSet, Losses>();
   /** How many trials the size of the cluster allows. Those for the question itself are made in any case. */
   readonly #affordable: number;
   readonly #isIdle: boolean;
@@ -84,37 +84,30 @@ export class Adviser {
     return [];
   }
 
-  /** A line for each command of a plan that was tried, with what it would cost now and after the failure of a node. */
+  /** Where no plan reaches the goal: the commands that only undo a setting or a move which also stands in the way. */
+  firstSteps(goal: Goal): Remedy[] {
+    const state = this.after([]);
+    if (state === null || goal.reached(state)) return [];
+    const plain = [...goal.candidates(state)].filter(
+      ({ code, first }) => PLAIN.includes(code) && !first,
+    );
+    const steps = [...new Map(plain.map((each) => [commandOf(each), each])).values()].slice(
+      0,
+      COMMANDS_MAX,
+    );
+    return this.after(steps) === null || this.#harmful.has(keyOf(steps))
+      ? []
+      : this.#cautioned(steps);
+  }
+
+  /** A line for each command of a plan that was tried, with what it would interrupt. */
   lines(plan: readonly Remedy[]): Message[] {
     return plan.map((remedy, i) => {
-      const notes = [
-        ...(this.#interruptions.get(keyOf(plan))?.[i] ?? []),
-        ...(i === plan.length - 1 ? this.#weakenings(plan) : []),
-      ].concat(remedy.first ?? []);
+      const notes = (this.#interruptions.get(keyOf(plan))?.[i] ?? []).concat(remedy.first ?? []);
       const command = say("explain.command", { command: commandOf(remedy) });
       const step = notes.length === 0 ? command : say("because", { what: notes, why: command });
       return i === 0 ? step : say("explain.and-then", { step });
     });
-  }
-
-  #weakenings(plan: readonly Remedy[]): Message[] {
-    const [before, after] = [this.after([]), this.after(plan)];
-    const later = after && this.#lossesIn(after);
-    if (later?.values().every((lost) => lost.length === 0)) return [];
-    const earlier = later && before && this.#lossesIn(before);
-    return earlier ? newLosses(before, earlier, later) : [say("explain.failovers-not-simulated")];
-  }
-
-  /** Null if the cluster is too large for more of these trials. */
-  #lossesIn(state: WorkingSet): Losses | null {
-    const { options } = this.#working;
-    const canFence = (cib: Element, node: string): boolean => membersCanFence(cib, node, options);
-    if (
-      !this.#losses.has(state) &&
-      (this.#losses.size + 1) * state.nodes.length <= this.#affordable
-    )
-      this.#losses.set(state, lossesByNode(state, { ...options, explain: false, canFence }));
-    return this.#losses.get(state) ?? null;
   }
 
   /** The cluster at rest after these commands; null when no trial is left. */

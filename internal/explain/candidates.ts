@@ -4,7 +4,7 @@ import type { Cause, Spot } from "./cause.ts";
 import { causesOfWaiting, hindrancesOf } from "./hindrances.ts";
 import { bansOf, nodeObstacle } from "./obstacles.ts";
 import { unpromoted } from "./promotion.ts";
-import { prefer, type Remedy, removeLeftover } from "./remedies.ts";
+import { type Remedy, removeLeftover } from "./remedies.ts";
 
 const SPOTS_MAX = 200;
 
@@ -22,7 +22,7 @@ export function* candidatesFor(
 ): Iterable<Remedy> {
   const queue = [{ resource, node }];
   const met = new Set<string>();
-  const preferences: Remedy[] = [];
+  const moves: Remedy[] = [];
   // The queue grows while it is walked.
   for (const at of queue) {
     const key = `${at.resource.id} ${at.node?.name}`;
@@ -38,9 +38,9 @@ export function* candidatesFor(
       queue.push(...(cause.behind ?? []));
     }
     if (at.node !== null)
-      preferences.push(...outbid({ working, resource: at.resource, node: at.node }));
+      moves.push(...endOfMove({ working, resource: at.resource, node: at.node }));
   }
-  yield* preferences;
+  yield* moves;
 }
 
 function placeCauses(working: WorkingSet, resource: Resource, node: Node | null): Cause[] {
@@ -50,19 +50,11 @@ function placeCauses(working: WorkingSet, resource: Resource, node: Node | null)
   return nodes.flatMap((each) => obstaclesOf({ working, resource, node: each }));
 }
 
-/** What makes a node that is allowed better than the chosen one. */
-function outbid(spot: Spot): Remedy[] {
+/** The end of a move that holds the resource on another node. */
+function endOfMove(spot: Spot): Remedy[] {
   const { working, resource, node } = spot;
   const chosen = resource.assignedTo;
   if (chosen === null || chosen === node || obstaclesOf(spot).length > 0) return [];
-  const best = resource.allowed.score(chosen);
-  if (best < INFINITY_SCORE)
-    return prefer(
-      working.cib,
-      resource,
-      node,
-      Math.max(0, best - resource.allowed.score(node)) + 1,
-    );
   return (working.reasons?.of(resource, chosen) ?? []).flatMap(({ delta, reason }) =>
     delta >= INFINITY_SCORE && reason.kind === "location"
       ? removeLeftover(working.cib, reason.constraint)

@@ -181,7 +181,9 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
   const loop = fate.thwarted && possible ? inquiry.loop : null;
   const why = loop?.message ?? whySo(working, resource, fate, nodes);
   const goal = loop === null ? goalOf(inquiry, resource, fate) : null;
-  const toChange = goal === null ? [] : adviser.lines(adviser.plan(goal));
+  const plan = goal === null ? [] : adviser.plan(goal);
+  const firstSteps = goal === null || plan.length > 0 ? [] : adviser.firstSteps(goal);
+  const toChange = adviser.lines([...plan, ...firstSteps]);
   const shown = nodes.filter((one) => one.node === (only ?? one.node));
   for (const one of shown) {
     if (one.verdict === "chosen" || !resource.managed) continue;
@@ -202,6 +204,7 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
       ...unblocking(inquiry, goal),
       ...expiries(working, resource),
       ...unlocking(adviser, resource, goal),
+      ...(firstSteps.length > 0 ? [say("explain.obstacle-remains")] : []),
     ],
     to_change: toChange,
     nodes: shown.map(({ why_not, to_change, reasons }) => ({ why_not, to_change, reasons })),

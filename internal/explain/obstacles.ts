@@ -23,10 +23,8 @@ import {
   endStandby,
   forget,
   obtainTicket,
-  prefer,
   type Remedy,
   removeLeftover,
-  setCapacity,
   startNode,
   unlock,
   unsetAttribute,
@@ -82,8 +80,7 @@ export function bansOf(spot: Spot): Cause[] {
     if (resource.top().parent !== null)
       return [{ code: "outside-bundle", why: say("explain.outside-bundle") }];
     if (working.config.symmetric) return [{ code: "not-allowed", why: say("explain.not-allowed") }];
-    const why = say("explain.not-opted-in");
-    return [{ code: "not-opted-in", why, remedies: prefer(working.cib, resource, node, 1) }];
+    return [{ code: "not-opted-in", why: say("explain.not-opted-in") }];
   }
   if (resource.allowed.score(node) >= 0) return [];
   const causes = heaviestReasons(spot).map((reason): Cause => {
@@ -292,10 +289,5 @@ function capacity({ resource, node }: Spot, otherwise: Message): Wording {
       ? say("explain.node-too-small", { name, needed, total })
       : say("explain.node-too-full", { name, needed, left, total }),
   );
-  return {
-    why: clauses(texts) ?? otherwise,
-    remedies: short.map(({ name, needed, total, left }) =>
-      setCapacity(node, name, total + needed - left),
-    ),
-  };
+  return { why: clauses(texts) ?? otherwise };
 }

@@ -1,6 +1,6 @@
 /** Commands that may be advised, each with what it does to a copy of the cluster. */
 
-import { formatScore, shellQuote } from "../base/mod.ts";
+import { shellQuote } from "../base/mod.ts";
 import {
   enabledTogether,
   hasOnlyDisabledMonitors,
@@ -38,7 +38,6 @@ export interface Remedy {
     | "set-property"
     | "reset-meta"
     | "clear-move"
-    | "prefer-node"
     | "cleanup"
     | "refresh"
     | "start-node"
@@ -47,7 +46,6 @@ export interface Remedy {
     | "unblock-quorum"
     | "unset-attribute"
     | "set-promotion-score"
-    | "set-capacity"
     | "obtain-ticket";
   /** The program and its arguments. */
   words: string[];
@@ -138,35 +136,6 @@ export function constraintOf(cib: Element, id: string): Element | null {
       .elements()
       .find((each) => each.id === id || each.byId(id) !== null) ?? null
   );
-}
-
-/** pcs replaces a constraint of the same resource and node, so the new one has that score too. Nothing if the old one is more than a preference. */
-export function prefer(cib: Element, resource: Resource, node: Node, more: number): Remedy[] {
-  const rsc = resource.top(true).id;
-  const replaced = (root: Element) =>
-    section(root, "constraints")
-      .elements("rsc_location")
-      .filter((each) => each.get("rsc") === rsc && each.get("node") === node.name);
-  const had = replaced(cib).reduce((sum, each) => sum + (Number(each.get("score")) || 0), 0);
-  const score = formatScore(had + more);
-  const saysMore = (old: Element) =>
-    old.has("resource-discovery") ||
-    (old.get("role") ?? "Started") !== "Started" ||
-    old.get("score")?.startsWith("-");
-  if (replaced(cib).some(saysMore)) return [];
-  return [
-    {
-      code: "prefer-node",
-      words: ["pcs", "constraint", "location", rsc, "prefers", `${node.name}=${score}`],
-      apply: (copy) => {
-        for (const old of replaced(copy.cib)) old.remove();
-        const id = `location-${rsc}-${node.name}-${score}`;
-        section(copy.cib, "constraints").append(
-          new Element("rsc_location", { id, rsc, node: node.name, score }),
-        );
-      },
-    },
-  ];
 }
 
 export function forget(
@@ -310,15 +279,6 @@ export function setPromotionScore(resource: Resource, { name }: Node): Remedy {
     code: "set-promotion-score",
     words: ["crm_attribute", `--promotion=${id}`, "--node", name, "--update", "1000"],
     apply: (copy) => copy.setAttribute(name, `master-${id}`, "1000"),
-  };
-}
-
-export function setCapacity({ name: node }: Node, name: string, amount: number): Remedy {
-  return {
-    first: say("explain.if-capacity", { node }),
-    code: "set-capacity",
-    words: ["pcs", "node", "utilization", node, `${name}=${amount}`],
-    apply: ({ cib }) => setNodePair(cib, node, "utilization", name, String(amount)),
   };
 }
 

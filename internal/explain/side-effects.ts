@@ -1,13 +1,6 @@
 /** What following a piece of advice would do to the services that run. Each effect is a clause such as "web would stop". */
 
-import {
-  ClusterCopy,
-  type CopyOptions,
-  type ForecastStep,
-  lostSince,
-  placementOf,
-  serviceName,
-} from "../forecast/mod.ts";
+import { type ForecastStep, placementOf, serviceName } from "../forecast/mod.ts";
 import { english, type Message, say } from "../messages/mod.ts";
 import { primitivesOf, type WorkingSet } from "../scheduler/mod.ts";
 
@@ -62,34 +55,4 @@ export function interruptions(
       fate: all[0]!.fate,
     }),
   );
-}
-
-/** For each single failure, by the name of what fails: the services that would stay down. */
-export type Losses = ReadonlyMap<string, readonly string[]>;
-
-export function lossesByNode(state: WorkingSet, options: CopyOptions): Losses {
-  const running = servicesIn(state);
-  const nodes = state.nodes.filter(({ online, isBundle }) => online && !isBundle);
-  return new Map(
-    nodes.map(({ name }) => {
-      const copy = new ClusterCopy(state.cib, options);
-      copy.loseNode(name);
-      return [name, lostSince(running.values(), placementOf(copy.settle()))];
-    }),
-  );
-}
-
-/** The services that run in `before` and survive each single failure there, and would no longer. */
-export function newLosses(before: WorkingSet, earlier: Losses, later: Losses): Message[] {
-  const known = new Set([...earlier.values()].flat());
-  const running = [...servicesIn(before).values()].flatMap(({ resource, nodes, promoted }) => [
-    ...(nodes.length > 0 ? [resource] : []),
-    ...(promoted.length > 0 ? [`${resource} (promoted)`] : []),
-  ]);
-  return [...later].flatMap(([failing, lost]) => {
-    const added = lost.filter((name) => !known.has(name) && running.includes(name));
-    return added.length === 0
-      ? []
-      : say("explain.would-not-survive", { resources: named(added), failing });
-  });
 }

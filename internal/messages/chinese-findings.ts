@@ -62,7 +62,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "colocation-misses-role.next": "请将它与主角色共置。如果任何实例都可以，请确认此项。",
   "colocation-misses-role.text": "{dependent} 与 {primary} 共置，但不是与其主角色共置",
   "colocation-without-order.effect": "故障转移后二者会同时启动，前者可能因缺少后者而失败。",
-  "colocation-without-order.next": "请添加顺序约束。",
+  "colocation-without-order.next":
+    "如果它的启动或提升需要另一个资源，请用顺序约束把这一步排在其后。",
   "colocation-without-order.text":
     "{dependent} 必须与 {primary} 一起运行，但没有顺序约束规定谁先启动",
   "conf-differs.effect": "节点下次重启后可能无法重新加入，或以不同方式计票。",
@@ -231,7 +232,7 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
     "请添加仲裁设备（'muster help two-nodes'），或在两个节点的 corosync.conf 的 'quorum' 段中设置 'two_node: 1'。",
   "no-failover.text": "如果 {subject} 发生故障，{lost} 不会恢复",
   "no-monitor.effect": "它失败时集群不会察觉。",
-  "no-monitor.next": "请添加监控操作。",
+  "no-monitor.next": "请按代理建议的间隔和超时时间添加监控操作。",
   "no-monitor.text": "{service} 没有监控操作",
   "no-notify.effect": "副本无法得知提升，或代理拒绝启动。",
   "no-notify.next": "请开启通知。",
@@ -439,6 +440,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "validation-fails.effect": "它在该节点上会启动失败。",
   "validation-fails.next": "请在该节点上提供代理所需的内容，或更正资源的参数。",
   "validation-fails.text": "{id} 的代理表示它无法在 {nodes} 上运行",
+  "validation-fails.try": "请查看代理给出的原因。'muster drill' 可以验证资源能否在那里启动。",
+  "validation-fails.unproven": "它仍可能在那里启动：在资源正在运行的节点上，验证也未确认通过。",
   "version-differs.effect": "集群的行为会因哪个节点是 DC 而不同。",
   "version-differs.next": "请完成升级 ('muster help upgrade')。",
   "version-differs.text": "各节点运行的 muster 版本不同",

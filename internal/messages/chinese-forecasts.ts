@@ -2,7 +2,6 @@ import type { ENGLISH_FORECASTS } from "./english-forecasts.ts";
 
 export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> = {
   "advice.effects": "执行此命令后，{effects}。",
-  "advice.failovers-not-simulated": "未模拟此命令对故障转移的影响，因此之后请再次运行检查。",
   "advice.not-safe": "请先处理其他问题，因为常用的命令现在不安全。",
   "advice.not-tried": "无法模拟此命令，因此请先加上 --dry-run 运行。",
   "advice.run-this": "{conditions}，请运行：",

@@ -66,7 +66,6 @@ export const ENGLISH_EXPLANATIONS = {
   "explain.failed-often": "it failed here {count} times; migration-threshold is {threshold}",
   "explain.failed-on-offline": "{why} ('{resource}' failed on {node}, which is offline)",
   "explain.failed-once": "it failed here once; migration-threshold is {threshold}",
-  "explain.failovers-not-simulated": "its effect on later failovers was not simulated",
   "explain.failure-detail": "{what} on {node} ({task}: {reason})",
   "explain.failure-ignored":
     "It has failed, and the cluster ignores that (on-fail=ignore): it may be down now.",
@@ -88,7 +87,6 @@ export const ENGLISH_EXPLANATIONS = {
   "explain.has-value": "{name} is {text}",
   "explain.health": "health of the node ({source})",
   "explain.here": "here",
-  "explain.if-capacity": "if {node} really has that capacity",
   "explain.if-fencing-accepted": "only if you accept that {nodes} would be fenced",
   "explain.if-newest":
     "the agent normally sets the score; set it by hand only if you know that {node} has the newest data",
@@ -176,6 +174,8 @@ export const ENGLISH_EXPLANATIONS = {
   "explain.not-promotable": "It cannot be promoted: {why}.",
   "explain.not-recovered": "will not be recovered",
   "explain.nowhere": "nowhere",
+  "explain.obstacle-remains":
+    "The commands below are not enough, because another obstacle remains. Ask again after you have run them.",
   "explain.on-every-node": "{why}, on every node",
   "explain.on-fail": "{failure}; on-fail is {onFail}",
   "explain.on-node": "on {node}: {why}",
@@ -304,5 +304,4 @@ export const ENGLISH_EXPLANATIONS = {
   "explain.would": "{resources} would {fate}",
   "explain.would-be-allowed":
     "{step}; the resource would then be allowed on this node, but would still run on {nodes}",
-  "explain.would-not-survive": "{resources} would no longer survive a failure of {failing}",
 } as const;

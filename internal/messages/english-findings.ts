@@ -77,7 +77,8 @@ export const ENGLISH_FINDINGS = {
     "{dependent} is colocated with {primary}, but not with its promoted role",
   "colocation-without-order.effect":
     "After a failover both start at the same time, and the resource may fail because its address or storage is not ready.",
-  "colocation-without-order.next": "Add an order constraint.",
+  "colocation-without-order.next":
+    "If it needs the other resource in order to start or to be promoted, order that step after it.",
   "colocation-without-order.text":
     "{dependent} must run with {primary}, but no order constraint says which starts first",
   "conf-differs.effect":
@@ -290,7 +291,7 @@ export const ENGLISH_FINDINGS = {
     "Add a quorum device ('muster help two-nodes'), or set 'two_node: 1' in the section 'quorum' of corosync.conf on both nodes.",
   "no-failover.text": "If {subject} fails, {lost} would not come back",
   "no-monitor.effect": "The cluster would not notice if it failed.",
-  "no-monitor.next": "Add a monitor.",
+  "no-monitor.next": "Add a monitor with the interval and timeout that its agent advises.",
   "no-monitor.text": "{service} has no monitor",
   "no-notify.effect": "The replicas do not learn of a promotion, or the agent refuses to start.",
   "no-notify.next": "Turn notifications on.",
@@ -535,6 +536,10 @@ export const ENGLISH_FINDINGS = {
   "validation-fails.next":
     "Provide what the agent asks for on that node, or correct the resource's parameters.",
   "validation-fails.text": "The agent of {id} says that it cannot run on {nodes}",
+  "validation-fails.try":
+    "Read the agent's complaint. 'muster drill' shows whether the resource starts there.",
+  "validation-fails.unproven":
+    "It may start there all the same: the validation is not known to pass where the resource runs.",
   "version-differs.effect": "The cluster behaves differently depending on which node is the DC.",
   "version-differs.next": "Finish the upgrade ('muster help upgrade').",
   "version-differs.text": "The nodes run different versions of muster",

@@ -1,8 +1,6 @@
 /** The English of a forecast's warnings, of what a finding's command would do, and of the details of findings. */
 export const ENGLISH_FORECASTS = {
   "advice.effects": "With this command, {effects}.",
-  "advice.failovers-not-simulated":
-    "The command's effect on failovers was not simulated, so run the check again afterwards.",
   "advice.not-safe": "Repair the other findings first, because the usual command is not safe now.",
   "advice.not-tried": "This command could not be simulated, so run it with --dry-run first.",
   "advice.run-this": "Run this {conditions}:",

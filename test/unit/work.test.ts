@@ -77,7 +77,10 @@ test.each<[string, string, Snapshot]>([
     "move drain stop fence return",
     {
       ...HEALTHY,
-      checked: found({ reports: invalid }).filter(({ trait }) => trait === "cannot-run"),
+      checked: found({
+        reports: invalid,
+        constraints: ban("fs", "node1") + ban("fs", "node2") + ban("fs", "node3"),
+      }).filter(({ trait }) => trait === "cannot-run"),
     },
   ],
 ])("'%s' refuses: %s", (words, refused, now) => {
@@ -87,6 +90,15 @@ test.each<[string, string, Snapshot]>([
       firstOf([each])!.includes(words),
     );
   expect(kinds.filter(says).join(" ")).toBe(refused);
+});
+
+test("a validation that fails alike where the resource runs refuses nothing", () => {
+  const checked = found({ reports: { ...invalid, invalidInUse: invalid.invalid } });
+  expect(checked.map(({ id }) => id)).toEqual(["validation-fails:fs"]);
+  for (const kind of ["move", "drain", "stop", "fence", "return"] as const) {
+    const step = { kind, node: "node3", resources: ["fs"] };
+    expect([...objections({ ...HEALTHY, checked }, step)]).toEqual([...objections(HEALTHY, step)]);
+  }
 });
 
 test("a node that does not answer the check leaves the redundancy unknown, and the job says so", () => {

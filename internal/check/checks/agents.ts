@@ -1,10 +1,11 @@
 /** Whether each node can run what it may get. */
 
-import { Ocf, shell, withoutInstance } from "../../base/mod.ts";
+import { md5, Ocf, shell, withoutInstance } from "../../base/mod.ts";
 import { historiesOf, statesOf } from "../../cib/mod.ts";
 import { asMessage, type Message, nameList, say } from "../../messages/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf, namesOf, outliers } from "../cluster.ts";
+import { gist, refusalsIn } from "../refusals.ts";
 import type { Service } from "../services.ts";
 import type { Check } from "../types.ts";
 import { unitsOf } from "../units.ts";
@@ -78,18 +79,26 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "warning",
     trait: "cannot-run",
-    *find({ reports }) {
-      const all = reports.flatMap(({ node, invalid }) =>
-        invalid.map((each) => ({ ...each, node })),
-      );
-      for (const [id, failures] of Map.groupBy(all, ({ resource }) => resource)) {
+    *find(cluster) {
+      for (const [id, all] of Map.groupBy(refusalsIn(cluster), ({ resource }) => resource)) {
+        const proofs = all.filter(({ isProof }) => isProof);
+        const failures = proofs.length > 0 ? proofs : all;
         const nodes = failures.map(({ node }) => node);
         yield {
           subject: id,
-          nodes,
           resources: [id],
           text: say("validation-fails.text", { id, nodes: nameList(nodes) }),
           detail: failures[0]!.reason,
+          ...(proofs.length > 0
+            ? {
+                nodes,
+                causes: proofs.map(({ reason, node }) => md5(gist(reason, node)).slice(0, 8)),
+              }
+            : {
+                basis: "guessed",
+                effect: say("validation-fails.unproven"),
+                next: say("validation-fails.try"),
+              }),
         };
       }
     },

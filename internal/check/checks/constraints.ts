@@ -14,7 +14,6 @@ import type { Cluster } from "../cluster.ts";
 import { reaches } from "../relations.ts";
 import { isAddress, isStorage } from "../services.ts";
 import type { Check, Found } from "../types.ts";
-import { withRole } from "./dependencies.ts";
 
 export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
   {
@@ -39,12 +38,10 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
       for (const { id, wanted, resource } of candidates.length === 0 ? [] : services) {
         if (!wanted || !isAddress(resource) || resource.parent !== null || tied.has(resource))
           continue;
-        const only = candidates.length === 1 ? candidates[0]!.resource.top() : null;
         yield {
           subject: id,
           resources: [id],
           text: say("address-alone.text", { id }),
-          command: only ? ["constraint", "colocation", "add", id, "with", ...withRole(only)] : [],
         };
       }
     },
@@ -56,12 +53,11 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
     severity: "notice",
     *find({ working }) {
       const successors = successorsIn(working);
-      for (const { dependent, primary, primaryRole } of mandatory(working)) {
+      for (const { dependent, primary } of mandatory(working)) {
         const provides = primitivesOf(primary).some((each) => isAddress(each) || isStorage(each));
         const [first, then] = [primary.top(true), dependent.top(true)];
         if (!provides || first === then || primitivesOf(dependent).every(isAddress)) continue;
         if (reaches(successors, first, then) || reaches(successors, then, first)) continue;
-        const action = primaryRole === Role.promoted ? "promote" : "start";
         yield {
           subject: dependent.id,
           resources: [dependent.id, primary.id],
@@ -69,7 +65,6 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
             dependent: dependent.id,
             primary: primary.id,
           }),
-          command: ["constraint", "order", action, primary.id, "then", "start", dependent.id],
         };
       }
     },
@@ -123,14 +118,6 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
         })
         .map((each) => ({
           ...about(each),
-          command: [
-            "constraint",
-            "colocation",
-            "add",
-            each.dependent.id,
-            "with",
-            ...withRole(each.primary),
-          ],
           text: say("colocation-misses-role.text", {
             dependent: each.dependent.id,
             primary: each.primary.id,

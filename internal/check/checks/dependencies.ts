@@ -25,15 +25,10 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
       for (const [first] of Map.groupBy(apart, ({ user }) => user.resource.top()).values()) {
         const { user, providers } = first!;
         const storage = providers[0]!;
-        const [dependent, primary] = [user.resource.top(), storage.resource.top()];
         yield {
           subject: user.id,
           resources: [user.id, storage.id],
           text: say("storage-elsewhere.text", { id: user.id, storage: storage.id }),
-          command:
-            providers.length > 1 || dependent.isClone
-              ? []
-              : ["constraint", "colocation", "add", dependent.id, "with", ...withRole(primary)],
         };
       }
     },
@@ -83,7 +78,6 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
           subject: dependent.id,
           resources: [dependent.id, primary.id],
           text: say("order-misses-promotion.text", { id: dependent.id, storage: primary.id }),
-          command: ["constraint", "order", "promote", primary.id, "then", "start", dependent.id],
         };
       }
     },
@@ -150,10 +144,6 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
     },
   },
 ];
-
-export function withRole({ id, promotable }: Resource): string[] {
-  return promotable ? ["Promoted", id] : [id];
-}
 
 /** Lustre's targets and the clients of a file server use storage over the network. */
 function* orderedAfterStorage({

@@ -1,11 +1,18 @@
 /** Settings that are missing or wrong, and that do no harm until something fails. */
 
-import { shell } from "../../base/mod.ts";
+import { parseDurationMs, shell } from "../../base/mod.ts";
 import { historiesOf, likelyMistakes, statesOf } from "../../cib/mod.ts";
 import { lineage } from "../../forecast/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import { BUILT_IN_ALERT, mailAddress, readAlerts, webAddress } from "../../node/mod.ts";
-import { actionMeta, configuredOp, configuredOps, parseRole, Role } from "../../scheduler/mod.ts";
+import {
+  actionMeta,
+  configuredOp,
+  configuredOps,
+  parseRole,
+  Role,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
 import { monitorAddition } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { type Cluster, idsOf, namesOf, nounFor } from "../cluster.ts";
@@ -72,22 +79,23 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     basis: "computed",
     severity: "warning",
     trait: "unnoticed",
-    find: ({ services }) =>
-      services
-        .filter((service) => service.wanted && monitorRoles(service).length === 0)
-        .map((service) => ({
-          subject: service.id,
-          resources: [service.id],
-          text: say("no-monitor.text", { service: service.id }),
-          command: [
-            nounFor(service),
-            "op",
-            "add",
-            service.id,
-            "monitor",
-            service.resource.fenceDevice ? "interval=60s" : "interval=10s",
-          ],
-        })),
+    *find(cluster) {
+      for (const service of cluster.services.filter(lacksMonitor)) {
+        const { id, agent, resource } = service;
+        const { interval, timeout } = advised(cluster, service, "monitor");
+        const words = [`interval=${interval}`, ...(timeout ? [`timeout=${timeout}`] : [])];
+        yield {
+          subject: id,
+          resources: [id],
+          text: say("no-monitor.text", { service: id }),
+          ...(interval
+            ? { command: [nounFor(service), "op", "add", id, "monitor", ...words] }
+            : {
+                fix: shell`pcs ${nounFor(service)} describe ${resource.fenceDevice ? resource.type : agent}`,
+              }),
+        };
+      }
+    },
   },
   {
     id: "no-promoted-monitor",
@@ -161,17 +169,23 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     title: "a stop timeout of less than ten seconds",
     basis: "computed",
     severity: "warning",
-    *find({ working, services }) {
-      for (const service of services) {
+    *find(cluster) {
+      for (const service of cluster.services) {
         const { id, resource } = service;
         const op = configuredOp(resource, "stop", 0, false);
-        const timeoutMs = Number(actionMeta(working, resource, null, "stop", 0, op).get("timeout"));
+        const timeoutMs = stopTimeoutMs(cluster.working, service);
         if (timeoutMs >= SHORTEST_STOP_MS) continue;
+        const advisedMs = parseDurationMs(advised(cluster, service, "stop").timeout ?? "") ?? 0;
         yield {
           subject: id,
           resources: [id],
           text: say("stop-timeout-short.text", { id, timeout: seconds(timeoutMs) }),
-          command: withTimeout(service, "stop", op, 60),
+          command: withTimeout(
+            service,
+            "stop",
+            op,
+            advisedMs < SHORTEST_STOP_MS ? 60 : Math.ceil(advisedMs / 1000),
+          ),
         };
       }
     },
@@ -275,6 +289,29 @@ function applications({ services }: Cluster): Service[] {
   return services.filter(
     ({ wanted, resource }) => wanted && !resource.fenceDevice && !resource.isConnection,
   );
+}
+
+export function needsAdvice(working: WorkingSet, service: Service): boolean {
+  return lacksMonitor(service) || stopTimeoutMs(working, service) < SHORTEST_STOP_MS;
+}
+
+function advised(
+  { reports }: Cluster,
+  { agent }: Service,
+  task: string,
+): { interval?: string | null; timeout?: string | null } {
+  return (
+    reports.flatMap((each) => each.advised?.[agent] ?? []).find(({ name }) => name === task) ?? {}
+  );
+}
+
+function stopTimeoutMs(working: WorkingSet, { resource }: Service): number {
+  const op = configuredOp(resource, "stop", 0, false);
+  return Number(actionMeta(working, resource, null, "stop", 0, op).get("timeout"));
+}
+
+function lacksMonitor(service: Service): boolean {
+  return service.wanted && monitorRoles(service).length === 0;
 }
 
 /** A monitor that is disabled counts: the overview reports that. */

@@ -14,8 +14,11 @@ import {
   spawn,
 } from "../../host/agents/mod.ts";
 import { rootPrefix, underRoot } from "../../host/os/mod.ts";
+import { loadAgent, parseAgentName } from "../../pcs/mod.ts";
 import type { SpawnRequest, SpawnResult } from "../../ports/mod.ts";
 import { HIDDEN, outputWithoutSecrets } from "../../secrets/mod.ts";
+import { agentCatalog } from "../pcs/mod.ts";
+import { withFirstTimes } from "./first-refusals.ts";
 import { installed } from "./source.ts";
 
 const LONGEST_REASON = 200;
@@ -109,26 +112,46 @@ function textOf(path: string): string {
   }
 }
 
+type Validated = Pick<NodeReport, "invalid" | "unvalidated"> & {
+  invalidInUse: NodeReport["invalid"];
+};
+
 /** Runs a few at a time, until the deadline on the clock of `performance`. */
 export async function validate(
   validations: readonly Validation[],
   deadline: number,
-): Promise<Pick<NodeReport, "invalid" | "unvalidated">> {
-  const outcome: Pick<NodeReport, "invalid" | "unvalidated"> = { invalid: [], unvalidated: [] };
+): Promise<Validated> {
+  const outcome: Validated = { invalid: [], invalidInUse: [], unvalidated: [] };
   const environment = { ...baseEnvironment(), LC_ALL: "C" };
   const queue = validations.values();
   const work = async (): Promise<void> => {
     for (const validation of queue) {
-      const { resources } = validation;
+      const { resources, inUse } = validation;
+      const invalid = inUse ? outcome.invalidInUse : outcome.invalid;
       const reason = await complaintOf(validation, environment, deadline - performance.now());
       if (reason === "late") outcome.unvalidated.push(...resources);
-      else if (reason)
-        outcome.invalid.push(...resources.map((resource) => ({ resource, ...reason })));
+      else if (reason) invalid.push(...resources.map((resource) => ({ resource, ...reason })));
     }
   };
   await Promise.all(Array.from({ length: Math.min(4, availableParallelism()) }, work));
   outcome.invalid.sort((a, b) => a.resource.localeCompare(b.resource));
-  return outcome;
+  const running = validations.flatMap(({ inUse, resources }) => (inUse ? resources : []));
+  return {
+    ...outcome,
+    invalid: withFirstTimes(outcome.invalid, [...running, ...outcome.unvalidated]),
+  };
+}
+
+/** An agent that cannot be asked advises nothing. */
+export async function advisedBy(agents: readonly string[]): Promise<NodeReport["advised"]> {
+  const entries = agents.map(async (agent) => {
+    const name = parseAgentName(agent);
+    const read = name && (await loadAgent(agentCatalog, name));
+    const actions = read?.ok ? read.value.actions : [];
+    const plain = actions.filter(({ role }) => role !== "Promoted" && role !== "Master");
+    return [agent, plain.map(({ name, interval, timeout }) => ({ name, interval, timeout }))];
+  });
+  return Object.fromEntries(await Promise.all(entries));
 }
 
 /** Null also for an agent that is missing, or has no such action. */

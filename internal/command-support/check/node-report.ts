@@ -26,7 +26,7 @@ import { Element } from "../../xml/mod.ts";
 import { mailProgram } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
-import { agentStates, unitStates, validate } from "./agents.ts";
+import { advisedBy, agentStates, unitStates, validate } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
 import { askDevices } from "./devices.ts";
 import { ownConf, settingsOf } from "./files.ts";
@@ -57,6 +57,7 @@ export async function nodeReport(
     ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
     : [];
   const needs = lookUpNeeds(plan.needs, budgetMs);
+  const advised = within(budgetMs, advisedBy(plan.advisers));
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
@@ -90,6 +91,7 @@ export async function nodeReport(
     units,
     ...validated,
     brokenConfigs,
+    advised: (await advised) ?? undefined,
     needs: await needs,
     serviceFiles: await serviceFiles,
     rivals: bootRivals(plan.services, filesBelow(BOOT_PATHS)),

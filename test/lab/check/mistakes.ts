@@ -166,7 +166,7 @@ export const MISTAKES: Mistake[] = [
       "pcs constraint colocation add app-clone with web",
     ],
     remove: [drop("app")],
-    right: /colocation add web with app-clone/,
+    right: /^clone-follows-one.*Reverse/,
   },
   {
     name: "no order between address and haproxy",
@@ -176,14 +176,14 @@ export const MISTAKES: Mistake[] = [
       "pcs constraint colocation add proxy with address id=together",
     ],
     remove: ["pcs constraint delete together", REGROUP],
-    right: /order start address then start proxy/,
+    right: /^colocation-without-order:proxy.*order that step/,
   },
   {
     name: "promoted role on the wrong side",
     source: `${GITHUB}/centreon/centreon-documentation/pull/2715`,
     plant: [CLONE, SECOND, "pcs constraint colocation add Promoted second with db-clone"],
     remove: [drop("second", "db")],
-    right: /add second with Promoted db-clone/,
+    right: /^colocation-misses-role.*Colocate it with the promoted role/,
   },
   {
     name: "is-managed=false in the defaults",
@@ -224,7 +224,7 @@ export const MISTAKES: Mistake[] = [
     source: `${GITHUB}/redhat-openstack/astapor/pull/452`,
     plant: ["pcs resource ungroup web"],
     remove: [REGROUP],
-    right: /colocation add address with proxy/,
+    right: /^address-alone:address.*Colocate it/,
   },
 ];
 

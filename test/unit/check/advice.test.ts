@@ -12,16 +12,6 @@ const prefer = (id: string, node: string, more = 'score="500"') =>
 const found = async (cib: Parameters<typeof checked>[0], kind: string) =>
   (await checked(cib)).find((each) => each.kind === kind);
 
-test("a fix names what it moves now, and the failure that it makes worse", async () => {
-  const { cib } = inputOf({
-    resources: vip + service("web"),
-    constraints: ban("web", "node2") + ban("web", "node3") + prefer("vip", "node2"),
-  });
-  expect((await found(cib, "address-alone"))?.next).toEndWith(
-    "With this command, vip would move to node1; vip would no longer survive a failure of node1.",
-  );
-});
-
 test("a cleanup says that the resource would move back", async () => {
   const cib = replicated({
     resources: service("web", meta("migration-threshold=1")),
@@ -55,12 +45,9 @@ test("an address for readers is not tied to the primary", async () => {
   const any = '<rsc_colocation id="any" rsc="vip" with-rsc="data-clone" score="INFINITY"/>';
   const standby =
     '<rsc_colocation id="standby" rsc="vip" with-rsc="data-clone" with-rsc-role="Unpromoted" score="1000"/>';
-  const fixOf = async (constraints: string) =>
-    (await found(replicated({ resources: vip, constraints }), "colocation-misses-role"))?.fix;
-  expect([await fixOf(any), await fixOf(any + standby)]).toEqual([
-    "pcs constraint colocation add vip with Promoted data-clone",
-    undefined,
-  ]);
+  const basisOf = async (constraints: string) =>
+    (await found(replicated({ resources: vip, constraints }), "colocation-misses-role"))?.basis;
+  expect([await basisOf(any), await basisOf(any + standby)]).toEqual(["guessed", undefined]);
 });
 
 test("each node's own mount is no lost service", async () => {

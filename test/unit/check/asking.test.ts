@@ -59,6 +59,23 @@ test("no secret leaves the node in an agent's complaint", async () => {
     '#!/bin/sh\necho "refused $OCF_RESKEY_login" >&2; exit 6\n',
   );
   const validation = { resources: ["it"], agent: "ocf:shop:app", parameters: { login: "lrm://" } };
-  const { invalid } = await inRoot(() => validate([validation], performance.now() + 60_000));
-  expect(invalid).toEqual([{ resource: "it", reason: "refused **removed**" }]);
+  const { invalid } = await inRoot(() =>
+    validate([{ ...validation, inUse: false }], performance.now() + 60_000),
+  );
+  expect(invalid).toMatchObject([{ resource: "it", reason: "refused **removed**" }]);
+});
+
+test("a node remembers since when a validation fails, until it passes while the resource is elsewhere", async () => {
+  const since = async (code: number, inUse: boolean) => {
+    put("/usr/lib/ocf/resource.d/shop/web", `#!/bin/sh\necho "no file $$" >&2; exit ${code}\n`);
+    const validation = { resources: ["web"], agent: "ocf:shop:web", parameters: {}, inUse };
+    return (await inRoot(() => validate([validation], performance.now() + 60_000))).invalid[0]
+      ?.sinceMs;
+  };
+  put("/run/muster/placeholder", "");
+  const first = await since(6, false);
+  expect(await since(0, true)).toBeUndefined();
+  expect(await since(6, false)).toBe(first!);
+  await since(0, false);
+  expect(await since(6, false)).toBeGreaterThan(first!);
 });

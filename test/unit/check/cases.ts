@@ -81,6 +81,7 @@ function reportOf(node: string): Report {
     agents: { "ocf:test:svc": { problem: null, digest: "a" } },
     units: { "pacemaker.service": { enabled: true, after: [] } },
     invalid: [],
+    invalidInUse: [],
     unvalidated: [],
     brokenConfigs: [],
     volumes: [],
@@ -171,6 +172,14 @@ const capacity = (cpu: number) =>
 const address = service("vip").replace('type="svc"', 'type="IPaddr2"');
 const together = (id: string, other: string, more = "") =>
   `<rsc_colocation id="with" rsc="${id}" with-rsc="${other}" score="INFINITY" ${more}/>`;
+const ADVISED = {
+  advised: {
+    "ocf:test:svc": [
+      { name: "stop", interval: null, timeout: "5min" },
+      { name: "monitor", interval: "30s", timeout: "2min" },
+    ],
+  },
+};
 const ONE_LINK = (text: string) => text.replace(/ring1_addr.*\n/g, "");
 
 export const typed = (id: string, type: string, parameters = "") =>
@@ -227,7 +236,7 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ["address-loopback", { conf: (text) => text.replace("10.0.0.2", "127.0.1.1") }],
   ["paf-at-boot", { resources: typed("db", "pgsqlms") }, "cluster disable"],
   ["failures-never-expire", { defaults: "migration-threshold=3" }],
-  ["storage-elsewhere", { resources: mount + database }, "colocation add db with fs"],
+  ["storage-elsewhere", { resources: mount + database }],
   ["storage-elsewhere", { resources: mount + service("web"), constraints: order("fs", "web") }],
   ["storage-too-late", { resources: `<group id="g">${database}${mount}</group>` }],
   [
@@ -236,7 +245,6 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
       resources: drbd + mount,
       constraints: together("fs", "c", 'with-rsc-role="Promoted"') + order("c", "fs"),
     },
-    "promote c",
   ],
   [
     "not-promotable",
@@ -330,11 +338,10 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     { resources: withOp(service("web"), 'name="stop" interval="0" timeout="2s" on-fail="fence"') },
     "op stop interval=0 on-fail=fence timeout=60s",
   ],
-  ["address-alone", { resources: service("web") + address }, "colocation add vip with web"],
+  ["address-alone", { resources: service("web") + address }],
   [
     "colocation-without-order",
     { resources: service("web") + address, constraints: together("web", "vip") },
-    "order start vip then start web",
   ],
   [
     "clone-follows-one",
@@ -349,7 +356,6 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
       resources: promotable(promotableService("web")) + address,
       constraints: together("vip", "c", 'rsc-role="Promoted"'),
     },
-    "add vip with Promoted c",
   ],
   [
     "role-never-settles",
@@ -429,7 +435,26 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   [
     "no-monitor",
     { resources: service("web").replace(/<op .*?>/, "") },
-    "pcs resource op add web monitor",
+    "pcs resource describe ocf:test:svc",
+  ],
+  [
+    "no-monitor",
+    { resources: service("web").replace(/<op .*?>/, ""), report: ADVISED },
+    "pcs resource op add web monitor interval=30s timeout=2min",
+  ],
+  [
+    "stop-timeout-short",
+    { resources: withOp(service("web"), 'name="stop" interval="0" timeout="2s"'), report: ADVISED },
+    "timeout=300s",
+  ],
+  [
+    "no-promoted-monitor",
+    {
+      resources: promotable(
+        service("web").replace('interval="10s"', 'interval="60s" timeout="90s"'),
+      ),
+    },
+    "interval=61s timeout=90s role=Promoted",
   ],
   ["no-promoted-monitor", { resources: promotable(service("web")) }, "interval=11s role=Promoted"],
   [

@@ -135,15 +135,15 @@ test("a promoted role is lost if no other instance has a score", () => {
   });
 });
 
-test("a node validates what it does not run, unless that needs something which is elsewhere", () => {
+test("a node validates what needs nothing that is elsewhere, and the active node does so for comparison", () => {
   const vip = service("vip").replace('type="svc"', 'type="IPaddr2"');
   const resources = `<group id="g">${vip}${service("app")}</group>${service("web")}`;
   const constraints = `${FIRST}${FIRST.replace('"first" rsc="web"', '"second" rsc="g"')}`;
   const { working } = clusterOf(inputOf({ resources, constraints }));
   const validated = (node: string) =>
-    planFor(working, node).validations.flatMap((each) => each.resources);
-  expect(validated("node1")).toEqual([]);
-  expect(validated("node2")).toEqual(["vip", "web"]);
+    planFor(working, node).validations.map((each) => `${each.resources} ${each.inUse}`);
+  expect(validated("node1")).toEqual(["vip true", "web true"]);
+  expect(validated("node2")).toEqual(["vip false", "web false"]);
   expect(planFor(working, "node2").devices[0]?.targets).toEqual(["node1", "node3"]);
 });
 

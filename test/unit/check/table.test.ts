@@ -3,16 +3,28 @@ import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { CHECKS, STORAGE_CHECKS, TAKE_OVER_CHECKS } from "../../../internal/check/mod.ts";
 import { FINDINGS, judge } from "../../../internal/status/mod.ts";
+import type { Element } from "../../../internal/xml/mod.ts";
 import { generatedPage, PAGE } from "../../checks.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
-import { service } from "../../harness/paper-cluster.ts";
-import { answer, ban, builtInAlert, CASES, type Case, disk, inspected, xml } from "./cases.ts";
+import { meta, pairs, promotableService, service, TIME } from "../../harness/paper-cluster.ts";
+import {
+  answer,
+  ban,
+  builtInAlert,
+  CASES,
+  type Case,
+  disk,
+  inspected,
+  typed,
+  xml,
+} from "./cases.ts";
 
 test.each(CASES.map(([kind, given, fix = ""]) => [kind, given, fix] as const))(
   "finds %s (%#)",
   (kind, given, fix) => {
     const found = inspected(given).findings.find((each) => each.kind === kind);
     expect(found?.fix).toContain(fix);
+    expect(found?.fix).not.toContain("pcs constraint");
   },
 );
 
@@ -67,6 +79,28 @@ test.each<[string, Case]>([
   ],
   ["one SBD disk under two names", { reports: disk("/dev/a", "1"), report: disk("/dev/b", "1") }],
   ["a clone", { resources: `<clone id="c">${service("web")}</clone>`, defaults: "" }],
+  [
+    "a unique clone with one instance for each node",
+    {
+      resources: `<clone id="c">${meta("globally-unique=true clone-node-max=1")}${service("web")}</clone>`,
+    },
+  ],
+  [
+    "a cycle of a device that switches nothing",
+    { fenceAgent: "fence_heuristics_ping", fence: "pcmk_host_list=node1,node2,node3 method=cycle" },
+  ],
+  [
+    "GFS2 on DRBD with several primaries, beside a volume that promotes itself",
+    {
+      resources:
+        `<clone id="c">${meta("promotable=true promoted-max=3 notify=true interleave=true")}${promotableService("mirror").replace('type="svc">', `type="drbd">${pairs("instance_attributes", "drbd_resource=web")}`)}</clone>` +
+        `<clone id="p">${meta("interleave=true")}${typed("pages", "Filesystem", "device=/dev/drbd1 directory=/a fstype=gfs2")}</clone>` +
+        typed("mail", "Filesystem", "device=/dev/drbd/by-res/mail/0 directory=/b"),
+      constraints:
+        '<rsc_colocation id="with" rsc="p" with-rsc="c" with-rsc-role="Promoted" score="INFINITY"/>' +
+        '<rsc_order id="o" first="c" first-action="promote" then="p" then-action="start"/>',
+    },
+  ],
   ["a stickiness of 0 that somebody chose", { defaults: "resource-stickiness=0" }],
   [
     "a node with a further address of its own",
@@ -111,6 +145,40 @@ test("a node that cannot be fenced is not blamed on constraints", () => {
   });
   expect(findings[0]).toMatchObject({ id: "no-failover:node1" });
   expect(findings[0]!.next).toStartWith("Give node1 a fence device");
+});
+
+const refusal = (reason: string) => [{ resource: "web", reason, sinceMs: TIME.nowMs - 60_000 }];
+const stoppedOnNode2 = (code: string) => (cib: Element) =>
+  void cib
+    .descendants("node_state")[1]!
+    .byId("web_last_0")!
+    .set("operation", "stop")
+    .set("rc-code", code)
+    .set("last-rc-change", String(TIME.nowMs / 1000));
+
+test.each<[string, Case, string[]]>([
+  ["passes where it runs", {}, ["critical computed", "warning observed"]],
+  [
+    "fails otherwise where it runs",
+    { reports: { invalidInUse: refusal("port in use") } },
+    ["critical computed", "warning observed"],
+  ],
+  [
+    "fails alike where it runs",
+    { reports: { invalidInUse: refusal("no file on node1") } },
+    ["notice guessed"],
+  ],
+  ["was not tried where it runs", { reports: { invalidInUse: undefined } }, ["notice guessed"]],
+  ["had no time where it runs", { reports: { unvalidated: ["web"] } }, ["notice guessed"]],
+  ["failed before the resource ran there", { cib: stoppedOnNode2("0") }, []],
+])("a validation that %s", (_name, given, expected) => {
+  const { findings } = inspected({
+    constraints: `${ban("web", "node3")}<rsc_location id="l" rsc="web" node="node1" score="1"/>`,
+    report: { invalid: refusal("no file on node2") },
+    ...given,
+  });
+  const told = findings.filter(({ kind }) => kind !== "not-validated");
+  expect(told.map(({ severity, basis }) => `${severity} ${basis}`)).toEqual(expected);
 });
 
 test("a slow device does not count as one that cannot fence", () => {

@@ -58,6 +58,14 @@ const STATES: [Paper, string, ...string[]][] = [
     "pcs resource enable g",
   ],
   [
+    {
+      resources: group(meta("target-role=Stopped")),
+      properties: "stonith-enabled=false symmetric-cluster=false",
+    },
+    "another obstacle remains",
+    "pcs resource enable g",
+  ],
+  [
     { resources: a, defaults: "target-role=Stopped" },
     "in the resource defaults",
     "pcs resource meta a target-role=Started",
@@ -123,7 +131,6 @@ const STATES: [Paper, string, ...string[]][] = [
       properties: "stonith-enabled=false placement-strategy=utilization",
     },
     "not large enough (4 in all), on every node",
-    "pcs node utilization node1 cpu=5",
   ],
   [
     {

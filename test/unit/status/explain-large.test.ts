@@ -1,5 +1,6 @@
 import { expect, test } from "bun:test";
 import { explainResource } from "../../../internal/explain/mod.ts";
+import { setNodePair } from "../../../internal/forecast/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { scaleCib } from "../../bench/scale-cib.ts";
@@ -7,6 +8,7 @@ import { TIME } from "../../harness/paper-cluster.ts";
 
 const cib = parseXml(scaleCib({ nodes: 40, resources: 400, shape: "plain", history: true }));
 if (!cib.ok) throw new Error(cib.error.message);
+setNodePair(cib.value, "n15", "instance_attributes", "standby", "on");
 
 test("a large cluster gets advice for a node only when that node is named", () => {
   const { working } = schedule(cib.value, { ...TIME, explain: true, rules: "muster" });
@@ -15,5 +17,5 @@ test("a large cluster gets advice for a node only when that node is named", () =
   expect(all!.nodes.flatMap((node) => node.to_change)).toEqual([]);
   expect(all!.remarks.join()).toContain("add --node");
   const [one] = explainResource(working, "r5", "n15");
-  expect(one!.nodes[0]!.to_change.join()).toContain("prefers n15");
+  expect(one!.nodes[0]!.to_change.join()).toContain("unstandby n15");
 });
