@@ -77,8 +77,8 @@ export const WORK_BUGS: readonly Bug[] = [
   {
     name: "silent-node-counts-as-checked",
     file: "check/checks/nodes.ts",
-    from: 'answer the check",\n    severity: "warning",\n    trait: "incomplete",',
-    to: 'answer the check", severity: "warning",',
+    from: 'answer the check",\n    basis: "observed",\n    severity: "warning",\n    trait: "incomplete",',
+    to: 'answer the check", basis: "observed", severity: "warning",',
     test: ["unit/work", "does not answer"],
   },
   {

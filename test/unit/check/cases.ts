@@ -213,7 +213,13 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["no-failover", { nodes: 2, conf: (text) => text.replace("two_node: 1", "") }],
   ["no-failover", { reports: answer("failed") }],
-  ["no-failover", { reports: { invalid: [{ resource: "web", reason: "why" }] } }],
+  [
+    "no-failover",
+    {
+      constraints: `${ban("web", "node3")}<rsc_location id="l" rsc="web" node="node1" score="1"/>`,
+      report: { invalid: [{ resource: "web", reason: "why" }] },
+    },
+  ],
   [
     "needless-restart",
     { resources: clone("a") + clone("b"), constraints: order("a-clone", "b-clone") },

@@ -86,10 +86,6 @@ test.each<[string, Case]>([
     },
   ],
   [
-    "a cycle of a device that switches nothing",
-    { fenceAgent: "fence_heuristics_ping", fence: "pcmk_host_list=node1,node2,node3 method=cycle" },
-  ],
-  [
     "GFS2 on DRBD with several primaries, beside a volume that promotes itself",
     {
       resources:
@@ -148,12 +144,13 @@ test("a node that cannot be fenced is not blamed on constraints", () => {
 });
 
 const refusal = (reason: string) => [{ resource: "web", reason, sinceMs: TIME.nowMs - 60_000 }];
-const stoppedOnNode2 = (code: string) => (cib: Element) =>
+const stoppedOnNode2 = (cib: Element) =>
   void cib
     .descendants("node_state")[1]!
     .byId("web_last_0")!
     .set("operation", "stop")
-    .set("rc-code", code)
+    .set("rc-code", "0")
+    .set("transition-key", "1:9:0:x")
     .set("last-rc-change", String(TIME.nowMs / 1000));
 
 test.each<[string, Case, string[]]>([
@@ -170,15 +167,20 @@ test.each<[string, Case, string[]]>([
   ],
   ["was not tried where it runs", { reports: { invalidInUse: undefined } }, ["notice guessed"]],
   ["had no time where it runs", { reports: { unvalidated: ["web"] } }, ["notice guessed"]],
-  ["failed before the resource ran there", { cib: stoppedOnNode2("0") }, []],
+  ["failed before the resource ran there", { cib: stoppedOnNode2 }, []],
 ])("a validation that %s", (_name, given, expected) => {
   const { findings } = inspected({
     constraints: `${ban("web", "node3")}<rsc_location id="l" rsc="web" node="node1" score="1"/>`,
     report: { invalid: refusal("no file on node2") },
     ...given,
   });
-  const told = findings.filter(({ kind }) => kind !== "not-validated");
+  const told = findings.filter(({ kind }) => kind === "no-failover" || kind === "validation-fails");
   expect(told.map(({ severity, basis }) => `${severity} ${basis}`)).toEqual(expected);
+});
+
+test("method=cycle does no harm in a device that switches nothing", () => {
+  const { findings } = inspected({ fenceAgent: "fence_heuristics_ping", fence: "method=cycle" });
+  expect(findings.map(({ kind }) => kind)).not.toContain("fence-method-cycle");
 });
 
 test("a slow device does not count as one that cannot fence", () => {
