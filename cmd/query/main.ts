@@ -37,10 +37,12 @@ const ANSWERS: {
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
   serviceOutput: async (request) =>
     (await import("../../internal/command-support/service-output/mod.ts")).ownOutput(request),
-  nodeReport: async ({ node, budgetMs }) =>
-    (await import("../../internal/command-support/check/mod.ts")).nodeReport(node, budgetMs),
+  nodeReport: async (request) =>
+    (await import("../../internal/command-support/check/mod.ts")).nodeReport(request),
   agentStates: async ({ agents }) =>
     (await import("../../internal/command-support/check/mod.ts")).agentStates(agents),
+  lastIncidents: async ({ node, afterMs }) =>
+    (await import("../../internal/command-support/incident/mod.ts")).lastIncidents(node, afterMs),
   refreshCheck: async () =>
     (await import("../../internal/command-support/status/mod.ts")).refreshCheck(),
   initMachine: async (question) =>

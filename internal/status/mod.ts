@@ -29,6 +29,7 @@ export { Outages } from "./outages.ts";
 export { judgePartialView, withinSight } from "./partial-view.ts";
 export { primariesOf, type StartOrder, startOrderOf } from "./prerequisites.ts";
 export * from "./problem.ts";
+export { withDueStarts } from "./progress.ts";
 export * from "./questions.ts";
 export { replicasBehind } from "./replication.ts";
 export { nounOf } from "./resource-findings.ts";

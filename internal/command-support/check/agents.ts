@@ -18,7 +18,6 @@ import { loadAgent, parseAgentName } from "../../pcs/mod.ts";
 import type { SpawnRequest, SpawnResult } from "../../ports/mod.ts";
 import { HIDDEN, outputWithoutSecrets } from "../../secrets/mod.ts";
 import { agentCatalog } from "../pcs/mod.ts";
-import { withFirstTimes } from "./first-refusals.ts";
 import { installed } from "./source.ts";
 
 const LONGEST_REASON = 200;
@@ -135,11 +134,7 @@ export async function validate(
   };
   await Promise.all(Array.from({ length: Math.min(4, availableParallelism()) }, work));
   outcome.invalid.sort((a, b) => a.resource.localeCompare(b.resource));
-  const running = validations.flatMap(({ inUse, resources }) => (inUse ? resources : []));
-  return {
-    ...outcome,
-    invalid: withFirstTimes(outcome.invalid, [...running, ...outcome.unvalidated]),
-  };
+  return outcome;
 }
 
 /** An agent that cannot be asked advises nothing. */

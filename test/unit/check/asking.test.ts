@@ -3,9 +3,12 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { clusterOf } from "../../../internal/check/mod.ts";
 import { validate } from "../../../internal/command-support/check/agents.ts";
 import { askDevices } from "../../../internal/command-support/check/devices.ts";
+import { GoodAnswers } from "../../../internal/command-support/check/good-answers.ts";
 import { SECRETS_FOLDER, sumOf } from "../../../internal/host/agents/mod.ts";
+import { inputOf } from "./cases.ts";
 
 const root = mkdtempSync(join(tmpdir(), "muster-asking-"));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -62,15 +65,17 @@ test("no secret leaves the node in an agent's complaint", async () => {
   const { invalid } = await inRoot(() =>
     validate([{ ...validation, inUse: false }], performance.now() + 60_000),
   );
-  expect(invalid).toMatchObject([{ resource: "it", reason: "refused **removed**" }]);
+  expect(invalid).toEqual([{ resource: "it", reason: "refused **removed**" }]);
 });
 
 test("a node remembers since when a validation fails, until it passes while the resource is elsewhere", async () => {
+  const { working } = clusterOf(inputOf({}));
   const since = async (code: number, inUse: boolean) => {
     put("/usr/lib/ocf/resource.d/shop/web", `#!/bin/sh\necho "no file $$" >&2; exit ${code}\n`);
     const validation = { resources: ["web"], agent: "ocf:shop:web", parameters: {}, inUse };
-    return (await inRoot(() => validate([validation], performance.now() + 60_000))).invalid[0]
-      ?.sinceMs;
+    const answers = new GoodAnswers(working, false);
+    return (await inRoot(() => answers.validate([validation], performance.now() + 60_000)))
+      .invalid[0]?.sinceMs;
   };
   put("/run/muster/placeholder", "");
   const first = await since(6, false);
