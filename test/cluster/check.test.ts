@@ -40,6 +40,7 @@ test(
       };
       installAgent(cluster, "node1");
       installAgent(cluster, "node2");
+      writeFileSync(join(cluster.root("node1"), "etc/app.conf"), "");
       run("pcs stonith create fence fence_sandbox pcmk_host_map=node1:node1;node2:node2;node3:vm3");
       run("pcs resource defaults update resource-stickiness=100");
       expect(run("pcs resource create app ocf:shop:app --dry-run").output).toContain(

@@ -37,11 +37,7 @@ test.each<[string, string, Facts]>([
     "not-promoted",
     having({ ...DOWN, instances: [{ node: "node1", state: "unpromoted" }] }),
   ],
-  [
-    "critical",
-    "no-quorum",
-    { ...having({ ...DOWN, failCounts: { node1: 1 } }), quorate: false },
-  ],
+  ["critical", "no-quorum", { ...having({ ...DOWN, failCounts: { node1: 1 } }), quorate: false }],
   ["critical", "stopped", noFacts("stopped", "node1")],
 ])("%s: %s", (health, kinds, facts) => {
   const overview = judge(facts);
