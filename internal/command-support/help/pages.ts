@@ -39,6 +39,7 @@ import packages from "../../../packaging/docs/packages.md" with { type: "text" }
 import pgsql from "../../../packaging/docs/pgsql.md" with { type: "text" };
 import platforms from "../../../packaging/docs/platforms.md" with { type: "text" };
 import quorumDevice from "../../../packaging/docs/quorum-device.md" with { type: "text" };
+import remoteLimits from "../../../packaging/docs/remote-limits.md" with { type: "text" };
 import remoteNodes from "../../../packaging/docs/remote-nodes.md" with { type: "text" };
 import remoteReference from "../../../packaging/docs/remote-reference.md" with { type: "text" };
 import reports from "../../../packaging/docs/reports.md" with { type: "text" };
@@ -54,6 +55,7 @@ import troubleshooting from "../../../packaging/docs/troubleshooting.md" with { 
 import twoNodes from "../../../packaging/docs/two-nodes.md" with { type: "text" };
 import upgrade from "../../../packaging/docs/upgrade.md" with { type: "text" };
 import upgradeEarlier from "../../../packaging/docs/upgrade-earlier.md" with { type: "text" };
+import withPcs from "../../../packaging/docs/with-pcs.md" with { type: "text" };
 
 /** The guides by topic, in the order in which a newcomer needs them. */
 export const GUIDES: Record<string, string> = {
@@ -89,6 +91,7 @@ export const REFERENCE: Record<string, string> = {
   "known-limits": knownLimits,
   measurements,
   commands,
+  "with-pcs": withPcs,
   "cluster-options": clusterOptions,
   "config-format": configFormat,
   checks,
@@ -99,6 +102,7 @@ export const REFERENCE: Record<string, string> = {
   "quorum-device": quorumDevice,
   sbd,
   "remote-reference": remoteReference,
+  "remote-limits": remoteLimits,
   machine,
   packages,
   platforms,
