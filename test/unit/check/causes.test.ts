@@ -62,13 +62,13 @@ test("a partition without quorum is one finding, with a subject also for a file"
     for (const node of ["node2", "node3"]) copy.confirmDown(node);
     copy.settle();
   };
-  expect(lines(cibOf({ resources: SHOP, event })).filter((line) => /^critical/.test(line))).toEqual(
-    [
-      expect.stringMatching(
-        /^critical no-quorum: The cluster has no quorum, which keeps a\b.* down$/,
-      ),
-    ],
-  );
+  expect(
+    lines(cibOf({ resources: SHOP, event })).filter((line) => line.startsWith("critical")),
+  ).toEqual([
+    expect.stringMatching(
+      /^critical no-quorum: The cluster has no quorum, which keeps a\b.* down$/,
+    ),
+  ]);
 });
 
 test("resources that are down for reasons of their own keep their findings", () => {
