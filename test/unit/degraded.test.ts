@@ -93,7 +93,7 @@ const CONDITIONS: Record<string, Condition> = {
   },
 };
 
-describe.each(Object.entries(CONDITIONS))("with %s", (_, { event, isStale, outcomes }) => {
+describe.each(Object.entries(CONDITIONS))("with %s", (name, { event, isStale, outcomes }) => {
   /** Fencing fails, so a lost node stays unclean and may still run its services. */
   function degraded() {
     const cluster = new ActingCluster(replicated({ resources, constraints, event }));
@@ -173,7 +173,8 @@ describe.each(Object.entries(CONDITIONS))("with %s", (_, { event, isStale, outco
         commands: to_change.join().match(/(?<=')(pcs|crm_\w+) [^']*/g) ?? [],
       }));
     const all = [...ofCheck, ...ofExplain].filter(({ commands }) => commands.length > 0);
-    expect(all).not.toBeEmpty();
+    // No command repairs a replication.
+    expect(all.length === 0).toBe(name === "nothing wrong" || name.startsWith("stale replicas"));
     for (const { said, commands } of all) {
       const copy = copied();
       for (const command of commands) {

@@ -27,7 +27,7 @@ import { Element } from "../../xml/mod.ts";
 import { mailProgram } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
-import { agentStates, unitStates } from "./agents.ts";
+import { advisedBy, agentStates, unitStates } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { GoodAnswers } from "./good-answers.ts";
@@ -58,6 +58,7 @@ export async function nodeReport(
     : [];
   const answers = new GoodAnswers(working, reuses);
   const needs = lookUpNeeds(plan.needs, budgetMs);
+  const advised = within(budgetMs, advisedBy(plan.advisers));
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
@@ -92,6 +93,7 @@ export async function nodeReport(
     units,
     ...validated,
     brokenConfigs,
+    advised: (await advised) ?? undefined,
     needs: await needs,
     serviceFiles: await serviceFiles,
     rivals: bootRivals(plan.services, filesBelow(BOOT_PATHS)),
