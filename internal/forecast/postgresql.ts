@@ -15,12 +15,15 @@ export const HINDRANCES = [
   "outdated",
   "waiting",
   "several",
+  "missing",
 ] as const;
 
 /** Why a standby does not replicate. */
 export interface Hindrance {
   step: (typeof HINDRANCES)[number];
   percent?: number;
+  /** What has failed, such as `start` or `copy`. */
+  task?: string;
   error?: string;
   /** What an order from the administrator has to name. */
   timeline?: string;
@@ -46,6 +49,11 @@ export function ownWord(id: string, attribute: Attributes): Measured | undefined
   return { state: "behind", evidence: `${id}-state=${own}`, hindrance: hindranceOf(own) };
 }
 
+/** Whether this primary holds every commit back, because no standby is connected. */
+export function holdsCommitsBack(id: string, attribute: Attributes): boolean {
+  return attribute(`${id}-lag`) === "commits-wait";
+}
+
 export function measuredStandby(id: string, attribute: Attributes): Measured | undefined {
   const lag = attribute(`${id}-lag`);
   if (lag === undefined) return undefined;
@@ -68,9 +76,10 @@ function hindranceOf(state: string): Hindrance {
     case "copying":
       return { step, percent: Number(first) || 0 };
     case "failing":
-      return { step, error: `${first}: ${rest.join(" ")}` };
+      return { step, timeline: first, task: rest[0] ?? "", error: rest.slice(1).join(" ") };
     case "foreign":
     case "several":
+    case "missing":
       return { step, timeline: first };
     case "diverged":
       return {

@@ -4,6 +4,11 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "replica.on": "{node}：{what}",
   "replica.next":
     "只要没有磁盘已满或链路过慢之类的阻碍，备库会自行追上。在此之前，计划内的操作会等待。",
+  "replica.next-broken":
+    "请排除原因。如果数据已损坏，'pcs node attribute {node} {order}' 会将其移到一旁并重新复制。",
+  "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
+  "commits-wait.next":
+    "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。",
   "replica.lag": "落后 {mebibytes} MiB",
   "replica.late": "落后数秒",
   "replica.starting": "数据库服务正在启动",
@@ -11,7 +16,7 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "replica.disconnected": "未连接到主库",
   "replica.rewinding": "正在回退",
   "replica.copying": "正在复制数据库，已完成 {percent}%",
-  "replica.failing": "出错后仍在重试：{error}",
+  "replica.failing": "出错（{task}）后仍在重试：{error}",
   "replica.no-primary": "正在等待主库",
   "replica.waits": "正在等待您的决定",
   "replica-waits.diverged": "{node} 上有 {subject} 的 {commits} 个提交是主库所没有的",
@@ -24,8 +29,11 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "promotion-waits.needed": "{subject} 正在等待 {needed}，那里可能有在场节点都没有的提交",
   "promotion-waits.either": "{first} 或 {second}",
   "promotion-waits.several": "{subject} 的各节点上是不同的数据库",
-  "promotion-waits.next": "请恢复缺席的节点。",
+  "promotion-waits.next":
+    "请在未运行它的节点上启动它。如果它不应在所有节点上运行，请将 clone-max 设为其节点数。",
+  "promotion-waits.missing": "没有节点拥有 {subject} 上次使用的数据库",
   "promotion-waits.force":
     "请恢复缺席的节点。如果它已无法恢复，'pcs node attribute {node} {order}' 会提升 {node}，并丢失这些提交。",
-  "promotion-waits.choose": "请用 'pcs node attribute NODE {order}' 选择要使用哪个节点的数据库。",
+  "promotion-waits.choose":
+    "请检查数据是否已挂载，然后用 'pcs node attribute NODE {order}' 选择要使用哪个节点的数据库。",
 };

@@ -3,6 +3,11 @@ export const ENGLISH_REPLICATION = {
   "replica.on": "{node}: {what}",
   "replica.next":
     "The standby catches up by itself unless something hinders it, such as a full disk or a slow link. Planned work waits until then.",
+  "replica.next-broken":
+    "Repair the cause. If the data are damaged, 'pcs node attribute {node} {order}' sets them aside and makes a new copy.",
+  "commits-wait.text": "{subject} takes no writes, because no standby is connected",
+  "commits-wait.next":
+    "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port.",
   "replica.lag": "{mebibytes} MiB behind",
   "replica.late": "some seconds behind",
   "replica.starting": "its server is starting",
@@ -10,7 +15,7 @@ export const ENGLISH_REPLICATION = {
   "replica.disconnected": "it is not connected to the primary",
   "replica.rewinding": "it is being rewound",
   "replica.copying": "it is copying the database, {percent}% done",
-  "replica.failing": "it keeps trying after this error of the {error}",
+  "replica.failing": "it keeps trying after this error ({task}): {error}",
   "replica.no-primary": "it waits for a primary",
   "replica.waits": "it waits for your decision",
   "replica-waits.diverged": "{node} has {commits} commits of {subject} that the primary lacks",
@@ -24,9 +29,11 @@ export const ENGLISH_REPLICATION = {
     "{subject} waits for {needed}, which may have commits that no node here has",
   "promotion-waits.either": "{first} or {second}",
   "promotion-waits.several": "The nodes of {subject} have different databases",
-  "promotion-waits.next": "Bring the missing node back.",
+  "promotion-waits.next":
+    "Start it on the nodes where it does not run. If it is not meant for all nodes, set clone-max to the number of its nodes.",
+  "promotion-waits.missing": "No node has the database that {subject} last ran with",
   "promotion-waits.force":
     "Bring the missing node back. If it is lost for good, 'pcs node attribute {node} {order}' promotes {node} without those commits.",
   "promotion-waits.choose":
-    "Choose the node whose database is to be used, with 'pcs node attribute NODE {order}'.",
+    "Check that the data are mounted. Then choose the node whose database is to be used, with 'pcs node attribute NODE {order}'.",
 } as const;

@@ -138,6 +138,7 @@ export const ResourceState = z
             .object({
               step: z.enum(HINDRANCES),
               percent: z.number().optional(),
+              task: z.string().optional(),
               error: z.string().optional(),
               timeline: z.string().optional(),
               commits: z.number().optional(),

@@ -1,4 +1,5 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
+import { holdsCommitsBack } from "../forecast/mod.ts";
 import { asMessage, joined, type Message, say } from "../messages/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
@@ -22,7 +23,14 @@ export function replicasBehind({ resources }: Facts): Finding[] {
     if (!behind.some((each) => each.hindrance ?? each.lagBytes !== undefined)) return found;
     const reasons = behind.map((each) => say("replica.on", { node: each.node, what: why(each) }));
     const { text } = messagesOf(found);
-    return { ...found, ...worded(text, say("replica.next"), joined("comma", reasons)!) };
+    const broken = behind.find(({ hindrance }) => serving && hindrance?.task === "start");
+    const next = broken
+      ? say("replica.next-broken", {
+          node: broken.node,
+          order: `${id}-rejoin=${broken.hindrance?.timeline}`,
+        })
+      : say("replica.next");
+    return { ...found, ...worded(text, next, joined("comma", reasons)!) };
   });
 }
 
@@ -41,13 +49,23 @@ function why({ hindrance, lagBytes, evidence }: Replica): Message {
     case "copying":
       return say("replica.copying", { percent: hindrance.percent ?? 0 });
     case "failing":
-      return say("replica.failing", { error: hindrance.error ?? "" });
+      return say("replica.failing", { task: hindrance.task ?? "", error: hindrance.error ?? "" });
     case "diverged":
     case "foreign":
       return say("replica.waits");
     default:
       return say("replica.no-primary");
   }
+}
+
+export function commitsWaiting({ resources, nodes }: Facts): Finding[] {
+  const waitsOn = (id: string, node: string): boolean =>
+    holdsCommitsBack(id, (key) => nodes.find(({ name }) => name === node)?.attributes[key]);
+  return resources
+    .filter(({ id, instances }) =>
+      instances.some(({ node, state }) => state === "promoted" && waitsOn(id, node)),
+    )
+    .map(({ id }) => finding("commits-wait", id));
 }
 
 /** Where an agent waits, because going on could lose commits. */
@@ -71,18 +89,16 @@ function toRejoin(subject: string, { node, hindrance }: Replica): Finding[] {
 
 /** The order to promote can lose commits, so it is only named, and is not the finding's command. */
 function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
-  if (hindrance?.step !== "waiting" && hindrance?.step !== "several") return [];
-  const { step, timeline, needed = [] } = hindrance;
+  const { step, timeline, needed = [] } = hindrance ?? {};
+  if (step !== "waiting" && step !== "several" && step !== "missing") return [];
   const order = `${subject}-promote=${timeline}`;
   const found = { ...finding("promotion-waits", subject), nodes: needed };
-  if (step === "several") {
-    const text = say("promotion-waits.several", { subject });
+  if (step !== "waiting") {
+    const text = say(`promotion-waits.${step}`, { subject });
     return [{ ...found, ...worded(text, say("promotion-waits.choose", { order })) }];
   }
-  const text =
-    needed.length === 0
-      ? say("promotion-waits.text", { subject })
-      : say("promotion-waits.needed", { subject, needed: anyOf(needed) });
+  if (needed.length === 0) return [found];
+  const text = say("promotion-waits.needed", { subject, needed: anyOf(needed) });
   return [{ ...found, ...worded(text, say("promotion-waits.force", { node, order })) }];
 }
 

@@ -19,6 +19,7 @@ export const FINDINGS = {
   invalid: ["critical", "computed", "cluster", "outage"],
   "stop-all": ["critical", "computed", "cluster", "outage"],
   "promotion-waits": ["critical", "observed", "resource", "outage"],
+  "commits-wait": ["critical", "observed", "resource", "outage"],
   "not-running": ["critical", "observed", "resource", "outage"],
   "not-promoted": ["critical", "observed", "resource", "outage"],
   hidden: ["warning", "observed", "cluster", "unnoticed"],

@@ -92,6 +92,7 @@ async function existing(): Promise<void> {
   init(NODES);
   for (const node of NODES) createDatabase(node);
   sql("node2", "create table old as select repeat('x', 1000) from generate_series(1, 60000)");
+  must("node2", "pg_conftool 17 main set max_connections 150; pg_ctlcluster 17 main restart");
   setUpByGuide(NODES);
   ensure(primaryOf(NODES) === "node2", "the database in use is not the primary");
   await inSync(NODES, LIMIT_S);

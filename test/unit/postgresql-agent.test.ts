@@ -55,6 +55,14 @@ test.each<[string, string, string[], string]>([
     "proven",
   ],
   ["that node is needed", "7 5 c 2 sync a,b,c", ["a used 7 4 90 4", "c used 7 4 99 4"], "other c"],
+  [
+    "a node that is not the best of those that wait",
+    "7 4 e 2 sync a,b,c,d,e",
+    ["a used 7 4 80 4", "b used 7 4 90 4"],
+    "behind",
+  ],
+  ["the whole log of a primary that has left", `${PAIR} 80`, ["a used 7 4 90 4"], "proven"],
+  ["a part of it", `${PAIR} 90`, ["a used 7 4 90 4"], "waiting b"],
   ["a record older than the data", THREE, ["a used 7 6 90 6", "b used 7 6 90 6"], "waiting"],
   ["an asynchronous standby after a boot", PAIR, ["a used 7 4 90 4"], "waiting b"],
   ["a new cluster, in part", "", ["a unused 1 1 9 1", "b unused 2 1 9 1"], "waiting"],
@@ -67,12 +75,7 @@ test.each<[string, string, string[], string]>([
   ],
   ["two in use", "", ["a used 1 1 9 1", "b used 2 1 9 1", "c empty 0 0 0 1"], "several"],
   ["none at all", "", ["a empty 0 0 0 1", "b empty 0 0 0 1", "c empty 0 0 0 1"], "create"],
-  [
-    "all data lost",
-    THREE,
-    ["a empty 0 0 0 1", "b empty 0 0 0 1", "c unused 1 1 9 1"],
-    "waiting a,b,c",
-  ],
+  ["all data lost", THREE, ["a empty 0 0 0 1", "b empty 0 0 0 1", "c unused 1 1 9 1"], "missing"],
 ])("%s", (_, record, positions, expected) => {
   expect(verdict(record, positions)).toBe(expected);
 });

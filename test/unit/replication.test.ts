@@ -171,7 +171,7 @@ test.each([
   [{ "data-lag": "behind 310378496" }, "node2: 296 MiB behind"],
   [{ "data-lag": "disconnected" }, "node2: it is not connected to the primary"],
   [{ "data-lag": "in-sync 0", "data-state": "copying 43" }, "43% done"],
-  [{ "data-state": "failing copy 9 MiB are free" }, "copy: 9 MiB are free"],
+  [{ "data-state": "failing 5 copy 9 MiB are free" }, "(copy): 9 MiB are free"],
 ])("a measured standby with %j holds planned work back", (attributes, told) => {
   expect(obstacleIn(database(attributes))).toContain(told);
 });
@@ -181,6 +181,20 @@ test("a standby with commits of its own says how many, and how to let it rejoin"
     text: "node2 has 12 commits of data that the primary lacks",
     fix: "pcs node attribute node2 data-rejoin=5",
   });
+});
+
+test("a standby that does not start is offered a new copy", () => {
+  const [found] = judge(
+    database({ "data-state": "failing 5 start PANIC: no checkpoint" }),
+  ).findings;
+  expect(found!.detail).toContain("PANIC: no checkpoint");
+  expect(found!.next).toContain("pcs node attribute node2 data-rejoin=5");
+});
+
+test("commits that wait for a standby are an outage", () => {
+  const now = database({});
+  now.nodes[0]!.attributes["data-lag"] = "commits-wait";
+  expect(judge(now).findings[0]).toMatchObject({ kind: "commits-wait", severity: "critical" });
 });
 
 test("a database that waits names the nodes, and offers no command that loses commits", () => {

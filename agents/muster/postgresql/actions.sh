@@ -2,6 +2,8 @@
 
 postgresql_validate() {
     [ -f "$PAF" ] || fail $OCF_ERR_INSTALLED "PAF is not installed; its package is resource-agents-paf"
+    { grep -q /crm_master "$PAF" && grep -q /attrd_updater "$PAF"; } ||
+        fail $OCF_ERR_INSTALLED "this version of PAF is not supported; install PAF 2.3"
     [ -x "$bindir/pg_ctl" ] || fail $OCF_ERR_INSTALLED "PostgreSQL 13 or later is not installed in $bindir; install it, or set bindir and pgdata"
     [ -s "$COROSYNC_FOLDER/authkey" ] || fail $OCF_ERR_INSTALLED "the cluster has no key; create one with 'pcs cluster authkey corosync'"
     for program in perl pgrep setpriv; do
@@ -79,6 +81,11 @@ postgresql_demote() {
     write_settings
     if is_running && paf demote "$half_of_timeout"; then
         wait
+        # This node will not vote, so the record has to say where its log ends.
+        if will_stop "$node" && read_record && [ "$last_primary $mode" = "$node async" ]; then
+            ended=$(lsn_number "$(control_data 'Latest checkpoint location')")
+            save_record
+        fi
         return $OCF_SUCCESS
     fi
     stop_server 5 || fail $OCF_ERR_GENERIC "PostgreSQL's processes cannot be killed"

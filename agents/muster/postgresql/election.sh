@@ -75,6 +75,7 @@ END
 #   unproven  one of them is to be promoted although that is not certain
 #   waiting   one of the nodes in needed has to return; if that is empty, all nodes have to answer
 #   several   the nodes have different databases
+#   missing   none has the recorded one. Their disks may just not be mounted, so an empty database must not take its place.
 weigh() {
     verdict=waiting needed=''
     chosen=${last_system:-$(first_system "$1")} || verdict=several
@@ -84,7 +85,11 @@ weigh() {
     elif [ -z "$last_system" ] || [ "$best_timeline" -gt "$last_timeline" ]; then
         # There is no record, or it is from an old copy of the configuration.
         [ "$answers" -lt "${OCF_RESKEY_CRM_meta_clone_max:-1}" ] || verdict=unproven
+    elif [ -z "$best" ] && [ "$answers" -ge "${OCF_RESKEY_CRM_meta_clone_max:-1}" ]; then
+        verdict=missing
     elif [ "$primary_is" = complete ]; then
+        verdict=proven
+    elif [ -n "$ended" ] && [ "$best_timeline" = "$last_timeline" ] && [ "$best_lsn" -gt "$ended" ]; then
         verdict=proven
     elif [ "$mode" = sync ]; then
         for holder in $(echo "$holders" | tr , ' '); do
@@ -103,7 +108,8 @@ weigh() {
     fi
 }
 
-# elect POSITIONS: the same for this node, with two more verdicts.
+# elect POSITIONS: the same for this node, with three more verdicts.
+#   behind  the nodes wait, and another has more data than this one
 #   other   one of the nodes in best is to be promoted
 #   create  no node has a database, and this one is to create it
 elect() {
@@ -114,8 +120,14 @@ elect() {
         [ "$verdict" != waiting ] || weigh "$1"
     fi
     case $verdict in
-        waiting | several)
-            [ "$system" != 0 ] && is_ordered promote || return 0
+        waiting | several | missing)
+            if ! is_ordered promote; then
+                # The status offers the order for a node that waits, so only the best do.
+                [ "$verdict" != waiting ] || [ -z "$best" ] || is_in "$node" "$best" || verdict=behind
+                return
+            fi
+            [ "$kind" != empty ] || [ -n "$best" ] || { verdict=create; return; }
+            [ "$system" != 0 ] || return 0
             count_positions "$1" "$system"
             verdict=unproven
             ;;
@@ -138,13 +150,23 @@ collect_votes() {
     echo "$votes"
 }
 
+will_stop() {
+    case " $OCF_RESKEY_CRM_meta_notify_stop_uname " in *" $1 "*) ;; *) return 1 ;; esac
+}
+
+is_switch() {
+    demoted=${OCF_RESKEY_CRM_meta_notify_demote_uname%% *}
+    [ -n "$demoted" ] && ! will_stop "$demoted"
+}
+
 # Every instance runs this when no primary is left, so no position can grow any more. If the cluster has chosen the wrong
 # node, that changes the promotion scores, and the cluster chooses again before any promotion has failed.
 before_promotion() {
     rm -f "$run/elected" "$run"/paf/*
     candidate=${OCF_RESKEY_CRM_meta_notify_promote_uname%% *}
     read_position
-    [ "$candidate" != "$node" ] || [ "$system" = 0 ] || paf notify &
+    # PAF checks that a switch has delivered the whole log. In a failover it would only wait for a checkpoint.
+    [ "$candidate" != "$node" ] || [ "$system" = 0 ] || ! is_switch || paf notify &
     notifying=$!
     read_record || return
     publish "$id-vote" "$(position)" --private
@@ -154,7 +176,7 @@ before_promotion() {
     fi
     active=$OCF_RESKEY_CRM_meta_notify_start_uname
     for each in $OCF_RESKEY_CRM_meta_notify_active_uname; do
-        case " $OCF_RESKEY_CRM_meta_notify_stop_uname " in *" $each "*) ;; *) active="$active $each" ;; esac
+        will_stop "$each" || active="$active $each"
     done
     active=$(list_of "$active" "$node")
     votes=$(collect_votes "$active")
@@ -200,7 +222,7 @@ postgresql_promote() {
     recorded=$before
     { skip_timelines "$last_timeline" && change_setting standbys "$holders" && save_record; } ||
         fail $OCF_ERR_GENERIC "cannot record the promotion"
-    rm -f "$run/last-lsn" "$run/role-exists"
+    rm -f "$run/positions" "$run/role-exists"
     PGCTLTIMEOUT=$((half_of_timeout * 2)) paf promote || return $OCF_ERR_GENERIC
     touch "$run/promoted"
 }

@@ -28,7 +28,7 @@ $(
         parameter synchronous boolean true "Commits wait for a standby" \
             "Each commit waits until one standby has it. With false, a primary can go on alone, and a failover can lose the last commits."
         parameter version integer "" "Major version" \
-            "The major version of PostgreSQL. Unless this is set, the oldest that is installed."
+            "The major version of PostgreSQL. Unless this is set, the one that Debian has given the port, or else the oldest."
         parameter bindir string "" "Folder of the programs" \
             "The folder of pg_ctl. It is found in the layouts of Debian and Red Hat."
         parameter pgdata string "" "Folder of postgresql.conf" \

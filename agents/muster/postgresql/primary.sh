@@ -19,11 +19,13 @@ create_role() {
 
 STANDBYS="pg_stat_replication where usename = '$ROLE' and application_name <> 'pg_basebackup' and flush_lsn is not null"
 
-# Prints "NODE in-sync|behind BYTES" for each standby. One is in sync if it has all that the primary had at the last monitor.
+# Prints "NODE in-sync|behind BYTES" for each standby. One is in sync if it has all that the primary had at the last monitor,
+# and has replayed what it had twelve monitors ago.
 # The bytes are rounded down to mebibytes, because each new value makes the cluster plan again.
 measure_lag() {
     sql -c "select application_name, case when state = 'streaming' and
-            flush_lsn >= coalesce(nullif('$(noted last-lsn)', '')::pg_lsn, pg_current_wal_flush_lsn() - $MEBIBYTE)
+            flush_lsn >= coalesce(nullif('$(noted positions | tail -n 1)', '')::pg_lsn, pg_current_wal_flush_lsn() - $MEBIBYTE)
+            and replay_lsn >= coalesce(nullif('$(noted positions | sed -n '1h; 12{g;p}')', ''), '0/0')::pg_lsn
             then 'in-sync' else 'behind' end,
         greatest(0, div(pg_current_wal_flush_lsn() - flush_lsn, $MEBIBYTE) * $MEBIBYTE) from $STANDBYS"
 }
@@ -63,11 +65,15 @@ publish_changed() {
 # PAF has said which standbys may be promoted. Among these, one that is in sync goes first.
 publish_scores() {
     scores=$(published "master-$id") known=$(published "$id-lag")
+    publish_changed "master-$id" 1001 "$node" "$scores"
+    # Right after a promotion, the standbys may just not have connected yet.
+    if [ "$commits_wait" = t ] && [ -z "$lags" ] && [ -n "$earlier" ]; then own=commits-wait; else own=primary; fi
+    publish_changed "$id-lag" "$own" "$node" "$known"
     for each in $(noted paf/members); do
+        [ "$each" != "$node" ] || continue
         lag=$(echo "$lags" | awk -v name="$each" '$1 == name { print $2, $3; exit }')
         case $(noted "paf/score.$each"):$lag in
-            1001:*) publish_changed "master-$id" 1001 "$each" "$scores"; continue ;;
-            -* | *:) score=$NEVER ;;
+            -* | :* | *:) score=$NEVER ;;
             *:in-sync*) score=1000 ;;
             *) score=900 ;;
         esac
@@ -77,11 +83,10 @@ publish_scores() {
 }
 
 lead() {
-    if [ ! -e "$run/last-lsn" ]; then
+    if [ ! -e "$run/positions" ]; then
         # pg_rewind sees a new timeline only after a checkpoint.
         sql -c checkpoint >/dev/null 2>&1 &
         forget_order promote &
-        publish "$id-lag" primary &
     fi
     create_role
     set_state ""
@@ -92,7 +97,9 @@ lead() {
             setting <> '' and sourcefile = '$run/postgresql.conf' and current_setting('synchronous_commit') in ('on', 'remote_apply')
         from pg_control_system(), pg_settings where name = 'synchronous_standby_names'")
     [ $# -ge 3 ] || return
-    echo "$3" >"$run/last-lsn"
+    earlier=$(noted positions | tail -n 11)
+    # shellcheck disable=SC2086
+    printf '%s\n' $earlier "$3" >"$run/positions"
     commits_wait=$4
     if [ "$last_system $last_timeline $last_primary" != "$1 $((0x$2)) $node" ]; then
         # An old copy of the configuration was loaded, so nothing is known of earlier promotions.

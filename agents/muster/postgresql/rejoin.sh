@@ -24,7 +24,7 @@ attempt() {
     what=$1
     shift
     "$@" >"$run/output" 2>&1 && return
-    set_state "failing $what $(tr '\r' '\n' <"$run/output" | awk '
+    set_state "failing $last_timeline $what $(tr '\r' '\n' <"$run/output" | awk '
         NF { last = $0 } /error|FATAL|PANIC/ && first == "" { first = $0 }
         END { print substr(first == "" ? last : first, 1, 200) }' | tr -cd '[:print:]' | tr '"' "'")"
     touch "$run/settled"
@@ -54,6 +54,7 @@ find_primary() {
     set -- $answer
     [ "$1 $2" = "$last_system $last_timeline" ] || { echo "$last_primary runs another database or timeline"; return 1; }
     primary_lsn=$3
+    ask_primary 'select 1'
 }
 
 ask_primary() {
@@ -61,12 +62,12 @@ ask_primary() {
 }
 
 has_room_for_copy() {
-    rm -rf "$aside/copy"
+    rm -rf "$aside/copy" "$aside/outdated"
     ! mountpoint -q "$datadir" || { echo "$datadir is a mount point; put the data into a folder below it"; return 1; }
     size=$(ask_primary 'select sum(pg_database_size(oid))::bigint / 1048576 from pg_database') && make_aside || return
     free=$(df -Pm "$aside" | awk 'NR == 2 { print $4 }')
     [ "$free" -gt $((size + size / 10 + 64)) ] ||
-        { echo "$size MiB are to be copied, and $free MiB are free in $aside"; return 1; }
+        { echo "$size MiB are to be copied, and $free MiB are free; delete old data in $aside, or see 'muster help database'"; return 1; }
 }
 
 run_copy() {
@@ -81,6 +82,9 @@ run_copy() {
             set_state copying "$(tail -c 200 "$run/output" | sed -n 's/.*(\([0-9]*\)%).*/\1/p' | tail -n 1)"
     done
     wait "$copier" && stop_server 60 || return
+    # A copy that was outdated before it had ever replicated holds nothing of its own.
+    [ -z "$has_copied" ] || { mv -T "$datadir" "$aside/outdated" && rm -rf "$aside/outdated"; }
+    has_copied=yes
     if [ -e "$datadir" ]; then rmdir "$datadir" 2>/dev/null || mv -T "$datadir" "$aside/data-$(date -u +%Y%m%dT%H%M%SZ)" || return; fi
     rm -f "$aside/rewind"
     mv -T "$aside/copy" "$datadir" && sync "$aside" "${aside%/*}"
@@ -220,7 +224,7 @@ seek_promotion() {
     case $verdict in
         proven | unproven) [ -z "$(noted state)" ] || set_state electable; publish "master-$id" 1000 ;;
         create) attempt create create_database; return ;;
-        other) [ "$system" = 0 ] || [ -z "$(noted state)" ] || set_state outdated ;;
+        other | behind) [ "$system" = 0 ] || [ -z "$(noted state)" ] || set_state outdated ;;
         *)
             # At first, the other nodes may just not have noticed yet.
             [ $((rounds += 1)) -gt 10 ] || return
@@ -233,6 +237,9 @@ seek_promotion() {
 
 rejoin() {
     until is_streaming; do
+        read_record || { sleep 5; continue; }
+        # The cluster forgets the attribute if its daemon restarts.
+        [ $(((turns += 1) % 20)) != 0 ] || publish "$id-state" "$(noted state)"
         write_password
         if [ -e "$datadir/PG_VERSION" ] && [ "$(rewind_mark)" != begun ] && ! is_running; then attempt start start_standby; fi
         read_position
@@ -240,10 +247,6 @@ rejoin() {
         if [ "$kind" = broken ] && is_running; then attempt query sh -c 'cat "$0"; false' "$run/refusal"; fi
         # If someone has promoted the server by hand, the monitor has to see that.
         [ "$kind" != starting ] || [ "$(sql -c 'select pg_is_in_recovery()' 2>/dev/null)" != f ] || return 0
-        if ! read_record; then
-            sleep 5
-            continue
-        fi
         case $(positions position | awk -v name="$last_primary" '$1 == name { print $2 }') in
             primary) rounds=0; attempt connection find_primary && follow_primary ;;
             promoting) ;;

@@ -3,10 +3,12 @@
 ROLE=muster_replication
 COROSYNC_FOLDER=$MUSTER_ROOT/etc/corosync
 
-# Sets bindir, pgdata and datadir. The oldest version counts, so that installing a newer one changes nothing.
+# Sets bindir, pgdata and datadir. Of several versions, Debian gives the port to the one in use. Otherwise the oldest
+# counts, so that installing a newer one changes nothing.
 find_paths() {
     bindir=$OCF_RESKEY_bindir pgdata=$OCF_RESKEY_pgdata datadir=$OCF_RESKEY_datadir
-    for major in ${OCF_RESKEY_version:-$(seq 13 40)}; do
+    on_port=$(grep -ls "^port *= *$pgport\\b" /etc/postgresql/*/main/postgresql.conf | cut -d/ -f4)
+    for major in ${OCF_RESKEY_version:-$on_port $(seq 13 40)}; do
         if [ -d "/etc/postgresql/$major/main" ] || [ "/usr/lib/postgresql/$major/bin" = "$bindir" ]; then
             : "${bindir:=/usr/lib/postgresql/$major/bin}" "${pgdata:=/etc/postgresql/$major/main}"
         elif [ -x "/usr/pgsql-$major/bin/postgres" ]; then
@@ -106,6 +108,7 @@ write_settings() {
             "recovery_target_timeline = 'latest'" "primary_slot_name = ''" \
             "primary_conninfo = '$source application_name=$node'" \
             "synchronous_standby_names = '$(standby_names "${standbys:-$node}")'"
+        noted limits
         # Debian's folder for these two versions is made by the unit, which does not run.
         case $(cat "$datadir/PG_VERSION" 2>/dev/null) in 13 | 14) echo "stats_temp_directory = 'pg_stat_tmp'" ;; esac
     } >"$run/settings.$$" && mv "$run/settings.$$" "$run/postgresql.conf"
@@ -131,13 +134,35 @@ server_processes() {
     done
 }
 
+configured() {
+    as_owner "$bindir/postgres" -C "$1" -D "$pgdata" -c config_file="$run/postgresql.conf"
+}
+
+# A standby cannot start with lower limits than its primary had, and a copy does not include Debian's /etc/postgresql.
+raise_limits() {
+    rm -f "$run/limits"
+    write_settings
+    "$bindir/pg_controldata" "$datadir" | sed -n 's/_xact/_transaction/; s/^\(max_[a-z_]*\) setting: */\1 /p' | while read -r name least; do
+        [ "$(configured "$name")" -ge "$least" ] || echo "$name = $least"
+    done >"$run/limits"
+    write_settings
+}
+
+# Once the server has opened its log file, pg_ctl only refers to that.
+print_last_error() {
+    # shellcheck disable=SC2012
+    file=$(ls -t "/var/log/postgresql/postgresql-$(echo "${pgdata#/etc/postgresql/}" | tr / -).log" "$datadir"/log/* 2>/dev/null | head -n 1)
+    [ -z "$file" ] || as_owner tail -n 50 "$file" | grep -v 'the database system is\|the primary server\|terminating' |
+        grep -o '\(FATAL\|PANIC\):.*' | tail -n 1
+}
+
 # A primary that has crashed starts as a standby too: it then replays its log, and adds nothing to it.
 # Returns after a few seconds, even if the replay goes on.
 start_standby() {
-    write_settings
-    rules=$(as_owner "$bindir/postgres" -C hba_file -D "$pgdata" -c config_file="$run/postgresql.conf") || return
+    raise_limits
+    rules=$(configured hba_file) || return
     grep -qs "^host.* $ROLE " "$rules" ||
-        printf '\n%s\n' "host replication,postgres $ROLE samenet scram-sha-256" | as_owner tee -a "$rules" >/dev/null
+        as_owner sed -i --follow-symlinks "1i host replication,postgres $ROLE samenet scram-sha-256" "$rules"
     # That file overrides ours, and pg_basebackup -R writes into it.
     ! grep -qs '^primary_' "$datadir/postgresql.auto.conf" || as_owner sed -i 's/^primary_/#&/' "$datadir/postgresql.auto.conf"
     # A promotion that did not happen can have left these; see skip_timelines.
@@ -146,7 +171,7 @@ start_standby() {
     done
     as_owner touch "$datadir/standby.signal" || return
     as_owner "$bindir/pg_ctl" -D "$pgdata" -o "-c config_file=$run/postgresql.conf" -s -t 3 start >&2
-    is_running
+    is_running || { print_last_error; return 1; }
 }
 
 # stop_server SECONDS: in order if that takes no longer, and else by force.
