@@ -57,8 +57,8 @@ async function switches(database: Database, client: Client): Promise<void> {
 /** The primary has changes that no standby has, so it needs a rewind. Its return counts from the power-on. */
 async function crash(database: Database, client: Client, what: string): Promise<void> {
   const primary = primaryOf(database.nodes)!;
-  await crashAhead({ primary, standbys: database.nodes.filter((node) => node !== primary) });
-  const fromS = Date.now() / 1000;
+  const standbys = database.nodes.filter((node) => node !== primary);
+  const fromS = await crashAhead({ primary, standbys });
   await client.writes(120);
   note(database, what, client.outageS(fromS));
   const bootS = Date.now() / 1000;

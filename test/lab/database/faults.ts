@@ -84,18 +84,20 @@ async function makeStale(scene: Scene): Promise<void> {
   await pause(scene, 12);
 }
 
-/** The primary then has changes that no standby has. */
+/** The primary then has changes that no standby has. Returns the time of the crash. */
 export async function crashAhead({
   primary,
   standbys,
 }: {
   primary: string;
   standbys: string[];
-}): Promise<void> {
+}): Promise<number> {
   for (const node of standbys) slowDown(node, 0);
   writeLog(primary, 2);
+  const crashedS = Date.now() / 1000;
   await powerOff(primary);
   for (const node of standbys) speedUp(node);
+  return crashedS;
 }
 
 async function fillDisk(scene: Scene, node: string): Promise<void> {
