@@ -104,7 +104,13 @@ function thisMachine(): Machine {
     ...LIVE_SITE,
     edit,
     readNote,
-    writeNote: (note) => disk.writeAtomic(NOTE, JSON.stringify(note), 0o600),
+    writeNote(note) {
+      disk.writeAtomic(NOTE, JSON.stringify(note), 0o600);
+      // The status is also asked by users who may not read the note.
+      if (note.isDown && note.stoppedInBoot !== undefined)
+        disk.writeAtomic(Paths.rollingTurn, "", 0o644);
+      else disk.remove(Paths.rollingTurn);
+    },
     runScript: async (name) => scriptFault(name) ?? runScript(name),
     stopCluster: () => run("pcs", "cluster", "stop"),
     startCluster: () => run("pcs", "cluster", "start"),

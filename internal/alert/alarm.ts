@@ -15,6 +15,8 @@ const CHECK_MS = 30_000;
 /** A node that has left in order gets this long to return. After that, or a standby, a replica gets as long to catch up. */
 const CATCH_UP_MS = 600_000;
 const MOST_PROBLEMS = 150;
+/** The key of the last incident, if no finding stands for it. */
+const INCIDENT = "incident";
 
 /** How bad a problem is. */
 const [NONE, AT_RISK, DOWN] = [0, 1, 2];
@@ -148,14 +150,20 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
       });
     } else soon = true;
   }
-  // An incident that has left nothing behind is resolved too.
-  if (hasIncident && worse.length === 0 && overview.assessment.services !== "critical")
-    problems.push({
+  // An incident that has left no new problem behind is resolved too, once no service is in trouble.
+  if (hasIncident && worse.length === 0) {
+    const known = problems.find(({ key }) => key === INCIDENT);
+    const level = hasTrouble(overview) ? AT_RISK : NONE;
+    const told = {
       ...blank(nowMs),
-      key: `incident:${nowMs}`,
+      key: INCIDENT,
       text: incident.slice(0, 160),
+      level,
       told: AT_RISK,
-    });
+    };
+    if (known === undefined) problems.push(told);
+    else Object.assign(known, told);
+  }
   const waitMs = isChecked ? 0 : CHECK_MS;
   const over = worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, waitMs, nowMs);
   soon ||= problems.some(({ told }) => told > NONE);
@@ -216,6 +224,13 @@ function presentProblems({ findings }: Overview): Map<string, Finding> {
   return new Map([...Map.groupBy(counting, keyOf)].map(([key, [gravest]]) => [key, gravest!]));
 }
 
+function hasTrouble({ findings }: Overview): boolean {
+  return findings.some(
+    ({ kind, severity, trait }) =>
+      severity !== "notice" && (trait === "outage" || OF_RESOURCE.has(kind)),
+  );
+}
+
 function levelOf(found: Finding | undefined, overview: Overview): number {
   if (found === undefined) return NONE;
   return found.severity === "critical" && partOf(found, overview) === "services" ? DOWN : AT_RISK;
@@ -243,6 +258,7 @@ function updated(
       overview.engine !== "running" ||
       (problem.checked && !isChecked) ||
       (found === undefined && heldDown.has(problem.key)) ||
+      (problem.key === INCIDENT && hasTrouble(overview)) ||
       found?.kind === "under-way";
     if (level === problem.level || (level < problem.level && isUnknown)) return problem;
     // After so long, its return is no flapping.

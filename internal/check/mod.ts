@@ -13,7 +13,7 @@ export {
   AgentStates,
   type DeviceAnswer,
   NodeReport,
-  Survey,
+  type Survey,
   sbdTimeoutsOf,
   type Unit,
 } from "./report.ts";

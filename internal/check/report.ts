@@ -34,12 +34,7 @@ const DeviceAnswer = z.object({
 });
 export type DeviceAnswer = z.infer<typeof DeviceAnswer>;
 
-/** `sinceMs` is when the validation first failed in this way, by the node's clock. */
-const Refusal = z.object({
-  resource: z.string(),
-  reason: z.string(),
-  sinceMs: z.number().optional(),
-});
+const Refusal = z.object({ resource: z.string(), reason: z.string() });
 
 const Advised = z.object({
   name: z.string(),
@@ -105,23 +100,11 @@ export const NodeReport = z.object({
 export type NodeReport = z.infer<typeof NodeReport>;
 
 /** What came of asking all nodes. */
-export const Survey = z.object({
-  reports: z.array(
-    NodeReport.extend({
-      node: z.string(),
-      /** How far its clock is ahead of the asker's, at least. Negative if it is behind. */
-      skewMs: z.number(),
-    }),
-  ),
-  silent: z.array(
-    z.object({
-      node: z.string(),
-      cause: z.enum(["unauthorized", "unreachable", "older"]),
-      reason: z.string(),
-    }),
-  ),
-});
-export type Survey = z.infer<typeof Survey>;
+export interface Survey {
+  /** `skewMs`: how far the node's clock is ahead of the asker's, at least. Negative if it is behind. */
+  reports: (NodeReport & { node: string; skewMs: number })[];
+  silent: { node: string; cause: "unauthorized" | "unreachable" | "older"; reason: string }[];
+}
 
 /** What the nodes have read from their SBD disks and settings. */
 export function sbdTimeoutsOf({ reports }: Survey): KnownSbdTimeouts {

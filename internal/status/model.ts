@@ -117,10 +117,10 @@ export const ResourceState = z
       .describe(
         "While it is out of service: the nodes on which the cluster is about to start or promote it",
       ),
-    repaired: z
-      .boolean()
+    oldFailures: z
+      .enum(["repaired", "barring"])
       .optional()
-      .describe("It has failed, but not lately, and no node is barred to it for that"),
+      .describe("It has failed, but not lately. barring: those failures still keep it off a node"),
     waitsFor: names
       .optional()
       .describe("The resources that it needs, and that are out of service too"),

@@ -15,7 +15,10 @@ export function withinSight(facts: Facts): Facts {
     invalid: [],
     undelivered: undefined,
     nodes: facts.nodes.map((each) => ({ ...each, spared: each.spared && !facts.quorate })),
-    resources: resources.map((each) => (each.orphaned ? knownByHistory(each) : each)),
+    // A hidden constraint may forbid a start that seems to be due.
+    resources: resources.map(({ dueOn: _, ...each }) =>
+      each.orphaned ? knownByHistory(each) : each,
+    ),
     fencing: mayHideDevice ? withHiddenDevice(fencing) : fencing,
   };
 }

@@ -1,22 +1,28 @@
 /** What is only passing: a start that the cluster is about to make, and a failure that it has repaired. */
-import { addScores } from "../base/mod.ts";
+import { INFINITY_SCORE } from "../base/mod.ts";
 import { failCount } from "../crm-output/mod.ts";
 import { decide, type Resource, type WorkingSet } from "../scheduler/mod.ts";
-import type { Facts } from "./model.ts";
+import type { Facts, ResourceState } from "./model.ts";
 
 /** Each failure of a resource counts for this long after the last one, so that one that keeps failing stays a warning. */
 const COUNTS_S = { each: 20, most: 600 };
 
-/** Whether a resource has failed, but not lately, and no node is barred to it for that. */
-export function hasOnlyOldFailures({ nodes, nowSeconds }: WorkingSet, copies: Resource[]): boolean {
-  const all = copies.flatMap((copy) =>
-    nodes.map((node) => ({ ...failCount(copy, node), threshold: copy.migrationThreshold })),
-  );
-  const count = all.reduce((sum, each) => addScores(sum, each.count), 0);
-  if (count === 0 || all.some((each) => each.threshold > 0 && each.count >= each.threshold))
-    return false;
-  const lastS = Math.max(...all.map(({ last }) => last));
-  return Math.abs(nowSeconds - lastS) >= Math.min(COUNTS_S.each * count, COUNTS_S.most);
+/** Whether a resource's last failure is no longer recent, and whether it may then run on every node again. */
+export function ageOfFailures(
+  { nodes, nowSeconds }: WorkingSet,
+  copies: Resource[],
+): Pick<ResourceState, "oldFailures"> {
+  const all = copies
+    .flatMap((copy) =>
+      nodes.map((node) => ({ ...failCount(copy, node), threshold: copy.migrationThreshold })),
+    )
+    .filter(({ count }) => count > 0);
+  // One failed start sets the count to INFINITY.
+  const count = all.reduce((sum, each) => sum + (each.count >= INFINITY_SCORE ? 1 : each.count), 0);
+  const ageS = Math.abs(nowSeconds - Math.max(...all.map(({ last }) => last)));
+  if (count === 0 || ageS < Math.min(COUNTS_S.each * count, COUNTS_S.most)) return {};
+  const isBarred = all.some((each) => each.threshold > 0 && each.count >= each.threshold);
+  return { oldFailures: isBarred ? "barring" : "repaired" };
 }
 
 /** Adds where the resources that are out of service are about to be started or promoted. This uses up `working`. */

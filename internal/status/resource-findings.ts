@@ -53,7 +53,8 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   if (kind !== null && !isTold && !(kind === "not-running" && facts.stopAll))
     yield {
       ...finding(kind, id, blamed && !isDue ? [nounOf(resource), "cleanup", id] : [], detail),
-      ...(kind === "failed-before" && resource.repaired && { severity: "notice" }),
+      ...(kind === "failed-before" &&
+        resource.oldFailures === "repaired" && { severity: "notice" }),
     };
   if (resource.unwatched && resource.managed && instances.length > 0) {
     // pcs has no `manage` for a fence device.
@@ -82,7 +83,16 @@ function hasServingTwin(
 }
 
 function troubleOf(
-  { instances, serving, disabled, keptUnpromoted, failureIgnored, dueOn, repaired }: ResourceState,
+  {
+    instances,
+    serving,
+    disabled,
+    keptUnpromoted,
+    failureIgnored,
+    dueOn,
+    oldFailures,
+    failCounts,
+  }: ResourceState,
   hasFailed: boolean,
 ): FindingKind | null {
   const states = new Set(instances.map(({ state }) => state));
@@ -93,7 +103,8 @@ function troubleOf(
   if (serving || resting) return hasFailed ? "failed-before" : null;
   // The finding about its node says it.
   if (states.has("lost")) return null;
-  if (dueOn !== undefined && (repaired || !hasFailed)) return "under-way";
+  const hasJustFailed = oldFailures === undefined && Object.keys(failCounts).length > 0;
+  if (dueOn !== undefined && !hasJustFailed) return "under-way";
   if (states.size === 0) return hasFailed ? "given-up" : "not-running";
   return states.size === 1 && states.has("unpromoted") ? "not-promoted" : "under-way";
 }

@@ -14,7 +14,7 @@ import {
 import { failsItsChecks } from "./check-findings.ts";
 import { addressStateOf } from "./link-addresses.ts";
 import type { Instance, ResourceState } from "./model.ts";
-import { hasOnlyOldFailures } from "./progress.ts";
+import { ageOfFailures } from "./progress.ts";
 
 const PENDING: Record<string, Instance["state"]> = {
   start: "starting",
@@ -123,7 +123,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     ...(checks.length > 0 && { checks }),
     ...addressStateOf(first),
     failCounts: failCounts(working, counted),
-    ...(hasOnlyOldFailures(working, counted) && { repaired: true }),
+    ...ageOfFailures(working, counted),
   };
 }
 

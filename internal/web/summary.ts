@@ -60,9 +60,9 @@ export function headline(overview: Overview): string {
   if (assessment.overall === "unknown" && engine === "running")
     return t("Not known whether a failover would work");
   const first = causeFirst(findings)[0]!;
-  const alike = findings.filter(({ kind }) => kind === first.kind).length;
-  return first.kind === "not-running" && alike > 1
-    ? t("{0} resources are not running", alike)
+  const alike = findings.flatMap(({ kind, resources }) => (kind === first.kind ? resources : []));
+  return first.kind === "not-running" && alike.length > first.resources.length
+    ? t("{0} resources are not running", alike.length)
     : findingText(first);
 }
 

@@ -29,8 +29,11 @@ groups:
           summary: No node of cluster {{ $labels.cluster }} has quorum
           description: Start the cluster, or bring the missing nodes or their network back.
 
+      # What is down only because of another fault is a part of the finding about that fault.
       - alert: MusterResourceDown
-        expr: max by (cluster, resource) (muster_resource_serving) == 0
+        expr: |
+          max by (cluster, resource) (label_replace(
+            muster_finding{severity="critical", kind=~"not-running|not-promoted"}, "resource", "$1", "subject", "(.*)"))
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -245,3 +245,15 @@ test("a service that is listed under another cause is not resolved", () => {
     ["over 0,over 0"],
   ]);
 });
+
+test("an incident about a problem that is already known is not resolved before that problem", () => {
+  for (const found of [
+    finding("failed-before", "web"),
+    { ...finding("unmanaged", "web"), trait: "outage" as const },
+  ]) {
+    const see = watcher();
+    const failed = { incident: "web failed" };
+    see(60, [found], failed);
+    expect([see(120, [found], failed), see(60, []).length]).toEqual([[], 1]);
+  }
+});

@@ -21,6 +21,7 @@ import { runOnCopy } from "../../pcs/mod.ts";
 import { type Finding, finding, isOfCheck, judge } from "../../status/mod.ts";
 import type { Site } from "../../work/mod.ts";
 import {
+  faultsAge,
   hasRecentAnswers,
   keysOf,
   look,
@@ -82,6 +83,7 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
     const result = JSON.stringify({
       ...keysOf(live),
       ...times,
+      faultsAgeMs: faultsAge(saved, lasting),
       ...sbdTimeoutsOf(survey),
       cibVersion: lacksAgent ? live.cibVersion : undefined,
       findings: { lasting, ofFailures },

@@ -56,7 +56,7 @@ export async function nodeReport(
   const disks = machine.enabledUnits.includes("sbd.service")
     ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
     : [];
-  const answers = new GoodAnswers(working, reuses);
+  const answers = new GoodAnswers(working, node, reuses);
   const needs = lookUpNeeds(plan.needs, budgetMs);
   const advised = within(budgetMs, advisedBy(plan.advisers));
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);

@@ -23,6 +23,8 @@ export interface Saved {
   askedMs: number;
   endedMs: number;
   tookMs: number;
+  /** For how long the nodes and devices had then shown no new fault. */
+  faultsAgeMs?: number;
   /** In seconds, from SBD's disks and settings. */
   msgwait?: number | undefined;
   watchdog?: number | undefined;

@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { ExitCode, err, type LocalTime, ok, type Result } from "../../base/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { localOffset, underRoot } from "../../host/os/mod.ts";
+import { localOffset, Paths, underRoot } from "../../host/os/mod.ts";
 import { type LocalFailure, readSbdAttribute, SBD_ATTRIBUTE } from "../../node/mod.ts";
 import { unpackStatus } from "../../scheduler/mod.ts";
 import {
@@ -22,8 +22,6 @@ import { type Element, parseXml } from "../../xml/mod.ts";
 import { callerIsReadOnly } from "./read-access.ts";
 import { askForRing, PATIENCE_MS } from "./ring.ts";
 import { savedFindings } from "./saved-check.ts";
-
-const ROLLING_UNIT = "/etc/systemd/system/multi-user.target.wants/muster-rolling.service";
 
 export const PATIENT = { timeoutMs: PATIENCE_MS };
 
@@ -104,9 +102,9 @@ export async function readOverview(known?: Facts): Promise<Overview> {
   return partialView ? judgePartialView(current) : judge(current, savedFindings(current));
 }
 
-/** Without an engine there is no CIB to tell of a rolling restart, but its unit is enabled for as long as it lasts. */
+/** Without an engine there is no CIB to tell of a rolling restart, so its worker leaves a file. */
 function ownTurn({ engine, seenFrom: node }: Facts): Pick<Facts, "rolling"> {
-  const isRolling = engine === "stopped" && existsSync(underRoot(ROLLING_UNIT));
+  const isRolling = engine === "stopped" && existsSync(underRoot(Paths.rollingTurn));
   return isRolling ? { rolling: { node, stopped: false, reason: "" } } : {};
 }
 

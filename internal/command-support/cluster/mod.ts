@@ -6,6 +6,7 @@ export { callersReadAccess } from "./read-access.ts";
 export { PATIENCE_MS, readRing } from "./ring.ts";
 export {
   ageOf,
+  faultsAge,
   hasRecentAnswers,
   isCurrent,
   keysOf,

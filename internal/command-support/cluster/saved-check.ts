@@ -8,8 +8,8 @@ import { readSaved, type Saved } from "./check-file.ts";
 const ANSWERS_MS = 10 * 60_000;
 /** An older result is not trusted, although nothing in the CIB has changed. */
 const OUTDATED_MS = 3 * ANSWERS_MS;
-/** The repair of a machine or a device changes nothing in the CIB, so its fault is looked at again after this time. */
-const REPAIR_MS = 30_000;
+/** The repair of a machine or a device changes nothing in the CIB. So its fault is looked at again, less often the longer it lasts. */
+const REPAIR = { leastMs: 30_000, shareOfAge: 1 / 4 };
 
 export function keysOf({ cibVersion, nodes, resources }: Facts): Pick<Saved, "keys" | "states"> {
   const configuration = cibVersion.replace(/\.\d+$/, "");
@@ -49,13 +49,21 @@ function describes(saved: Saved, facts: Facts): boolean {
 export function isCurrent(saved: Saved | null, facts: Facts): boolean {
   if (!hasRecentAnswers(saved) || !describes(saved, facts)) return false;
   if ((saved.cibVersion ?? facts.cibVersion) !== facts.cibVersion) return false;
+  const pauseMs = Math.max(REPAIR.leastMs, REPAIR.shareOfAge * (saved.faultsAgeMs ?? 0));
   return (
-    ageOf(saved.endedMs) < REPAIR_MS || !counting(saved.findings.lasting, facts).some(mayBeRepaired)
+    ageOf(saved.endedMs) < pauseMs || counting(faultsIn(saved.findings.lasting), facts).length === 0
   );
 }
 
-function mayBeRepaired({ severity, basis }: Finding): boolean {
-  return severity !== "notice" && basis === "observed";
+function faultsIn(findings: Finding[]): Finding[] {
+  return findings.filter(({ severity, basis }) => severity !== "notice" && basis === "observed");
+}
+
+/** For how long the nodes and devices have shown no new fault, if a check now has these findings. */
+export function faultsAge(saved: Saved | null, findings: Finding[]): number {
+  const known = saved?.findings.lasting.map(({ id }) => id) ?? [];
+  const isSame = saved !== null && faultsIn(findings).every(({ id }) => known.includes(id));
+  return isSame ? (saved.faultsAgeMs ?? 0) + ageOf(saved.endedMs) : 0;
 }
 
 /** Without those that are acknowledged. */

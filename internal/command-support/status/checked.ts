@@ -34,13 +34,14 @@ export async function keepChecked(overview: Overview): Promise<void> {
   if (isRemote(overview) || !(await callEngine("refreshCheck", {}, PATIENT)).ok) void checkHere();
 }
 
-/** The overview, after a new check if one is due and quick. */
+/** The overview, after a new check if the cluster has changed and that is quick. */
 export async function readCheckedOverview(): Promise<Overview> {
   const overview = await readOverview();
   if (!isDue(overview) || (isRemote(overview) && !mayCheck())) return overview;
   const waitMs = WAIT_MS[verdictOf(overview) === "unknown" ? "withoutVerdict" : "withVerdict"];
   await keepChecked(overview);
-  if ((readSaved()?.tookMs ?? 0) > waitMs) return overview;
+  const isBehind = overview.findings.some(({ kind }) => kind === "unchecked");
+  if (!isBehind || (readSaved()?.tookMs ?? 0) > waitMs) return overview;
   for (const endMs = performance.now() + waitMs; performance.now() < endMs && isDue(overview); ) {
     await Bun.sleep(POLL_MS);
     await keepChecked(overview);

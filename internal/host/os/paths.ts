@@ -25,6 +25,8 @@ export const Paths = {
   cibFile: "/var/lib/pacemaker/cib/cib.xml",
   schedulerInputs: "/var/lib/pacemaker/pengine",
   eventFolder: "/var/lib/pacemaker/events",
+  /** Exists while `muster rolling` has taken this node out of the cluster. */
+  rollingTurn: "/var/lib/pacemaker/rolling-turn",
   pcsdFolder: "/var/lib/pcsd",
   ocfRoot: "/usr/lib/ocf",
   lsbFolder: "/etc/init.d",

@@ -68,19 +68,22 @@ test("no secret leaves the node in an agent's complaint", async () => {
   expect(invalid).toEqual([{ resource: "it", reason: "refused **removed**" }]);
 });
 
-test("a node remembers since when a validation fails, until it passes while the resource is elsewhere", async () => {
-  const { working } = clusterOf(inputOf({}));
-  const since = async (code: number, inUse: boolean) => {
+test("a validation that fails is disproved by a run on that node, until it has passed there", async () => {
+  const { working, services } = clusterOf(inputOf({}));
+  const host = services.find(({ id }) => id === "web")!.activeOn[0]!.name;
+  const counts = async (code: number, inUse: boolean) => {
     put("/usr/lib/ocf/resource.d/shop/web", `#!/bin/sh\necho "no file $$" >&2; exit ${code}\n`);
     const validation = { resources: ["web"], agent: "ocf:shop:web", parameters: {}, inUse };
-    const answers = new GoodAnswers(working, false);
-    return (await inRoot(() => answers.validate([validation], performance.now() + 60_000)))
-      .invalid[0]?.sinceMs;
+    return inRoot(async () => {
+      const answers = new GoodAnswers(working, inUse ? host : "elsewhere", false);
+      const { invalid } = await answers.validate([validation], performance.now() + 60_000);
+      answers.save();
+      return invalid.length > 0;
+    });
   };
-  put("/run/muster/placeholder", "");
-  const first = await since(6, false);
-  expect(await since(0, true)).toBeUndefined();
-  expect(await since(6, false)).toBe(first!);
-  await since(0, false);
-  expect(await since(6, false)).toBeGreaterThan(first!);
+  expect([await counts(6, false), await counts(6, false)]).toEqual([true, true]);
+  await counts(0, true);
+  expect(await counts(6, false)).toBe(false);
+  await counts(0, false);
+  expect(await counts(6, false)).toBe(true);
 });

@@ -3,10 +3,9 @@ import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { CHECKS, STORAGE_CHECKS, TAKE_OVER_CHECKS } from "../../../internal/check/mod.ts";
 import { FINDINGS, judge } from "../../../internal/status/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
 import { generatedPage, PAGE } from "../../checks.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
-import { meta, pairs, promotableService, service, TIME } from "../../harness/paper-cluster.ts";
+import { meta, pairs, promotableService, service } from "../../harness/paper-cluster.ts";
 import {
   answer,
   ban,
@@ -143,15 +142,7 @@ test("a node that cannot be fenced is not blamed on constraints", () => {
   expect(findings[0]!.next).toStartWith("Give node1 a fence device");
 });
 
-const refusal = (reason: string) => [{ resource: "web", reason, sinceMs: TIME.nowMs - 60_000 }];
-const stoppedOnNode2 = (cib: Element) =>
-  void cib
-    .descendants("node_state")[1]!
-    .byId("web_last_0")!
-    .set("operation", "stop")
-    .set("rc-code", "0")
-    .set("transition-key", "1:9:0:x")
-    .set("last-rc-change", String(TIME.nowMs / 1000));
+const refusal = (reason: string) => [{ resource: "web", reason }];
 
 test.each<[string, Case, string[]]>([
   ["passes where it runs", {}, ["critical computed", "warning observed"]],
@@ -165,9 +156,12 @@ test.each<[string, Case, string[]]>([
     { reports: { invalidInUse: refusal("no file on node1") } },
     ["notice guessed"],
   ],
-  ["was not tried where it runs", { reports: { invalidInUse: undefined } }, ["notice guessed"]],
+  [
+    "runs on a node of 0.4.0",
+    { reports: { invalidInUse: undefined } },
+    ["critical computed", "warning observed"],
+  ],
   ["had no time where it runs", { reports: { unvalidated: ["web"] } }, ["notice guessed"]],
-  ["failed before the resource ran there", { cib: stoppedOnNode2 }, []],
 ])("a validation that %s", (_name, given, expected) => {
   const { findings } = inspected({
     constraints: `${ban("web", "node3")}<rsc_location id="l" rsc="web" node="node1" score="1"/>`,
