@@ -145,7 +145,7 @@ export class Site {
 /** The machines share the host's disk. This one gets a small /var that can be filled, and that outlasts its reboots. */
 async function giveOwnVar(node: string): Promise<void> {
   const [folder, copy] = [varOf(node), join(STATE, node, "var")];
-  lab("stop", node);
+  lab("kill", node);
   await $`rm -rf ${folder}/lib/apt/lists ${folder}/cache/apt && cp -a ${folder} ${copy}`;
   await $`mount -t tmpfs -o size=256m,mode=755 var ${folder} && cp -a ${copy}/. ${folder}`;
   lab("boot", node);
