@@ -7,6 +7,7 @@ import { Paths, underRoot } from "../../host/os/mod.ts";
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import { validate } from "./agents.ts";
 import { askDevices } from "./devices.ts";
+import { withFirstTimes } from "./first-refusals.ts";
 
 const FILE = `${Paths.runFolder}/check-answers.json`;
 
@@ -24,15 +25,17 @@ export class GoodAnswers {
   }
 
   async validate(all: NodePlan["validations"], deadline: number): ReturnType<typeof validate> {
-    const keyOf = ({ agent, parameters }: (typeof all)[number]): string =>
-      md5(JSON.stringify([agent, parameters]));
+    const keyOf = ({ agent, parameters, inUse }: (typeof all)[number]): string =>
+      md5(JSON.stringify([agent, parameters, inUse]));
     const outcome = await validate(
       all.filter((each) => !(keyOf(each) in this.#before)),
       deadline,
     );
-    const open = [...outcome.unvalidated, ...outcome.invalid.map(({ resource }) => resource)];
+    const { invalid, invalidInUse, unvalidated } = outcome;
+    const open = [...unvalidated, ...[...invalid, ...invalidInUse].map(({ resource }) => resource)];
     for (const each of all) if (!open.includes(each.resources[0]!)) this.#now[keyOf(each)] = [];
-    return outcome;
+    const running = all.flatMap(({ inUse, resources }) => (inUse ? resources : []));
+    return { ...outcome, invalid: withFirstTimes(invalid, [...running, ...unvalidated]) };
   }
 
   async askDevices(all: NodePlan["devices"], deadline: number): Promise<DeviceAnswer[]> {
