@@ -30,7 +30,7 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "promotion-waits.either": "{first} 或 {second}",
   "promotion-waits.several": "{subject} 的各节点上是不同的数据库",
   "promotion-waits.next":
-    "请在未运行它的节点上启动它。如果它不应在所有节点上运行，请将 clone-max 设为其节点数。",
+    "请在未运行它的节点上启动它。如果它不应在所有节点上运行，请禁止它在其余节点上运行，并设置 clone-max。",
   "promotion-waits.missing": "没有节点拥有 {subject} 上次使用的数据库",
   "promotion-waits.force":
     "请恢复缺席的节点。如果它已无法恢复，'pcs node attribute {node} {order}' 会提升 {node}，并丢失这些提交。",

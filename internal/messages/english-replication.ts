@@ -30,7 +30,7 @@ export const ENGLISH_REPLICATION = {
   "promotion-waits.either": "{first} or {second}",
   "promotion-waits.several": "The nodes of {subject} have different databases",
   "promotion-waits.next":
-    "Start it on the nodes where it does not run. If it is not meant for all nodes, set clone-max to the number of its nodes.",
+    "Start it on the nodes where it does not run. If it is not meant for all nodes, ban it from the others, and set clone-max.",
   "promotion-waits.missing": "No node has the database that {subject} last ran with",
   "promotion-waits.force":
     "Bring the missing node back. If it is lost for good, 'pcs node attribute {node} {order}' promotes {node} without those commits.",

@@ -17,10 +17,15 @@ function shell(lines: string): string {
 }
 
 /** The verdict of node a. A position is "NODE KIND SYSTEM TIMELINE LSN NEWEST_HISTORY". */
-function verdict(record: string, positions: string[], { lag = "", ordered = false } = {}): string {
-  return shell(`node=a system=${positions[0]!.split(" ")[2]} OCF_RESKEY_CRM_meta_clone_max=3
+function verdict(
+  record: string,
+  positions: string[],
+  { lag = "", ended = "", ordered = false, current = true } = {},
+): string {
+  return shell(`node=a kind=${positions[0]!.split(" ")[1]} system=${positions[0]!.split(" ")[2]} OCF_RESKEY_CRM_meta_clone_max=3
     record() { echo '${record}'; }
-    published() { echo 'a ${lag}'; }
+    published() { case $1 in *-lag) echo 'a ${lag}' ;; *) echo 'a ${ended}' ;; esac; }
+    is_record_current() { ${current}; }
     is_ordered() { ${ordered}; }
     read_record
     elect '${positions.join("\n")}'
@@ -61,8 +66,6 @@ test.each<[string, string, string[], string]>([
     ["a used 7 4 80 4", "b used 7 4 90 4"],
     "behind",
   ],
-  ["the whole log of a primary that has left", `${PAIR} 80`, ["a used 7 4 90 4"], "proven"],
-  ["a part of it", `${PAIR} 90`, ["a used 7 4 90 4"], "waiting b"],
   ["a record older than the data", THREE, ["a used 7 6 90 6", "b used 7 6 90 6"], "waiting"],
   ["an asynchronous standby after a boot", PAIR, ["a used 7 4 90 4"], "waiting b"],
   ["a new cluster, in part", "", ["a unused 1 1 9 1", "b unused 2 1 9 1"], "waiting"],
@@ -87,12 +90,28 @@ test("an asynchronous standby takes over only if it was in sync, and the primary
   expect(verdict(PAIR, [...alone, "b starting 0 0 0 4"], { lag: "in-sync 0" })).toBe("waiting b");
 });
 
+test("a standby with the last checkpoint of a primary that has left has all commits", () => {
+  const told = (ended: string) => verdict(PAIR, ["a used 7 4 90 4"], { ended });
+  expect(["4 80", "4 90", "3 80"].map(told)).toEqual(["proven", "waiting b", "waiting b"]);
+});
+
+test("a former primary that boots alone beside an arbitrator does not trust its own record", () => {
+  const [record, own] = ["7 4 a 2 async a,b", "a used 7 4 90 4"];
+  expect(verdict(record, [own], { current: false })).toBe("waiting b");
+  expect(verdict(record, [own, "b used 7 4 80 4"], { current: false })).toBe("proven");
+  expect(verdict(record, [own])).toBe("proven");
+});
+
+test("an order creates no empty database while a node may still have the data", () => {
+  const empty = ["a", "b", "c"].map((node) => `${node} empty 0 0 0 1`);
+  expect(verdict(THREE, empty.slice(0, 2), { ordered: true })).toBe("behind");
+  expect(verdict(THREE, empty, { ordered: true })).toBe("create");
+});
+
 test("an order ends the wait, but does not pass over a node with more data", () => {
   const record = "7 4 e 2 sync a,b,c,d,e";
   expect(verdict(record, ["a used 7 4 90 4"], { ordered: true })).toBe("unproven");
-  expect(verdict(record, ["a used 7 4 90 4", "b used 7 4 99 4"], { ordered: true })).toBe(
-    "other b",
-  );
+  expect(verdict(record, ["a used 7 4 90 4", "b used 7 4 99 4"], { ordered: true })).toBe("behind");
 });
 
 function withLog(name: string, history: Record<string, string>): string {

@@ -18,6 +18,7 @@ withdraw() {
     publish "$id-lag" disconnected &
     publish "$id-position" "" --private &
     publish "$id-vote" "" --private &
+    publish "$id-ended" "" --private &
     wait
 }
 
@@ -81,10 +82,12 @@ postgresql_demote() {
     write_settings
     if is_running && paf demote "$half_of_timeout"; then
         wait
-        # This node will not vote, so the record has to say where its log ends.
+        # This node will not vote. What it tells a standby lasts only while that runs, and so cannot miss a later promotion.
         if will_stop "$node" && read_record && [ "$last_primary $mode" = "$node async" ]; then
             ended=$(lsn_number "$(control_data 'Latest checkpoint location')")
-            save_record
+            for each in $OCF_RESKEY_CRM_meta_notify_active_uname; do
+                publish "$id-ended" "$last_timeline $ended" --private --node "$each"
+            done
         fi
         return $OCF_SUCCESS
     fi

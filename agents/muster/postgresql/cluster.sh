@@ -38,7 +38,6 @@ forget_order() {
 #   unproven       the last timeline that may have begun without all acknowledged commits
 #   mode           sync if each acknowledged commit is on two of the holders, and else async
 #   holders        a list of nodes
-#   ended          the position of the primary's last checkpoint, if it has shut down in order and left
 record() {
     "$HA_SBIN_DIR/crm_attribute" --type crm_config --set-name muster-postgresql --name "$id-last-promotion" --quiet "$@"
 }
@@ -46,14 +45,20 @@ record() {
 read_record() {
     # Exit code 105 says that there is none.
     recorded=$(record --query 2>/dev/null) || [ $? = 105 ] || return
-    read -r last_system last_timeline last_primary unproven mode holders ended <<END
+    read -r last_system last_timeline last_primary unproven mode holders <<END
 $recorded
 END
     : "${last_timeline:=0}"
 }
 
+# Half of the nodes can have quorum through an arbitrator. After a boot, they may not know of a promotion in the other half.
+is_record_current() {
+    [ -z "$(published "$id-has-seen-primary")" ] || return 0
+    [ $((2 * $("$HA_SBIN_DIR/crm_node" --partition | wc -w))) -gt "$(grep -c '^[[:space:]]*ring0_addr:' "$COROSYNC_FOLDER/corosync.conf")" ]
+}
+
 save_record() {
-    set -- "$last_system $last_timeline $last_primary $unproven $mode $holders${ended:+ $ended}"
+    set -- "$last_system $last_timeline $last_primary $unproven $mode $holders"
     [ "$1" = "$recorded" ] || { record --update "$1" && recorded=$1; }
 }
 

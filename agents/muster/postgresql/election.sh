@@ -70,6 +70,12 @@ $1
 END
 }
 
+# A primary that shuts down in order and leaves tells the others where its log ends.
+has_last_checkpoint() {
+    ended=$(positions ended | sed -n '1s/.* //p')
+    [ -n "$ended" ] && [ "$best_timeline" = "$last_timeline" ] && [ "$best_lsn" -gt "$ended" ]
+}
+
 # weigh POSITIONS: sets verdict, and what count_positions sets.
 #   proven    the nodes in best have every acknowledged commit
 #   unproven  one of them is to be promoted although that is not certain
@@ -80,24 +86,27 @@ weigh() {
     verdict=waiting needed=''
     chosen=${last_system:-$(first_system "$1")} || verdict=several
     count_positions "$1" "$chosen"
+    for holder in $(echo "$holders" | tr , ' '); do
+        is_in "$holder" "$voters" || needed=${needed:+$needed,}$holder
+    done
     if [ "$verdict" = several ]; then
         :
     elif [ -z "$last_system" ] || [ "$best_timeline" -gt "$last_timeline" ]; then
         # There is no record, or it is from an old copy of the configuration.
+        needed=''
         [ "$answers" -lt "${OCF_RESKEY_CRM_meta_clone_max:-1}" ] || verdict=unproven
     elif [ -z "$best" ] && [ "$answers" -ge "${OCF_RESKEY_CRM_meta_clone_max:-1}" ]; then
         verdict=missing
-    elif [ "$primary_is" = complete ]; then
-        verdict=proven
-    elif [ -n "$ended" ] && [ "$best_timeline" = "$last_timeline" ] && [ "$best_lsn" -gt "$ended" ]; then
+    elif [ "$primary_is" = complete ] && { [ -z "$needed" ] || is_record_current; }; then
         verdict=proven
     elif [ "$mode" = sync ]; then
-        for holder in $(echo "$holders" | tr , ' '); do
-            is_in "$holder" "$voters" || needed=${needed:+$needed,}$holder
-        done
         case $needed in *,* | "$holders") ;; *) verdict=proven ;; esac
-    elif [ "$primary_is" = unpromoted ]; then
+    elif [ "$primary_is" = unpromoted ] && { [ -z "$needed" ] || is_record_current; }; then
         verdict=unproven
+    elif is_in "$last_primary" "$voters"; then
+        :
+    elif has_last_checkpoint; then
+        verdict=proven
     else
         # Asynchronous replication accepts the loss of a few seconds, but only from a standby that saw its primary go.
         needed=$last_primary
@@ -109,7 +118,7 @@ weigh() {
 }
 
 # elect POSITIONS: the same for this node, with three more verdicts.
-#   behind  the nodes wait, and another has more data than this one
+#   behind  the nodes wait, and this one has less data than another, or none
 #   other   one of the nodes in best is to be promoted
 #   create  no node has a database, and this one is to create it
 elect() {
@@ -121,11 +130,12 @@ elect() {
     fi
     case $verdict in
         waiting | several | missing)
-            if ! is_ordered promote; then
-                # The status offers the order for a node that waits, so only the best do.
-                [ "$verdict" != waiting ] || [ -z "$best" ] || is_in "$node" "$best" || verdict=behind
+            # The status offers the order for a node that waits, so only those with the most data do.
+            if [ "$verdict" = waiting ] && [ -n "$best$last_system" ] && ! is_in "$node" "$best"; then
+                verdict=behind
                 return
             fi
+            is_ordered promote || return 0
             [ "$kind" != empty ] || [ -n "$best" ] || { verdict=create; return; }
             [ "$system" != 0 ] || return 0
             count_positions "$1" "$system"

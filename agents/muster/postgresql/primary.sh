@@ -87,8 +87,10 @@ lead() {
         # pg_rewind sees a new timeline only after a checkpoint.
         sql -c checkpoint >/dev/null 2>&1 &
         forget_order promote &
+        publish "$id-has-seen-primary" yes --private &
     fi
     create_role
+    admit_role
     set_state ""
     lags=$(measure_lag) && read_record || return
     # ALTER SYSTEM can override our settings.

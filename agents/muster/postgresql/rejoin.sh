@@ -82,19 +82,18 @@ run_copy() {
             set_state copying "$(tail -c 200 "$run/output" | sed -n 's/.*(\([0-9]*\)%).*/\1/p' | tail -n 1)"
     done
     wait "$copier" && stop_server 60 || return
-    # A copy that was outdated before it had ever replicated holds nothing of its own.
-    [ -z "$has_copied" ] || { mv -T "$datadir" "$aside/outdated" && rm -rf "$aside/outdated"; }
-    has_copied=yes
+    [ "$1" != outdated ] || { mv -T "$datadir" "$aside/outdated" && rm -rf "$aside/outdated"; }
     if [ -e "$datadir" ]; then rmdir "$datadir" 2>/dev/null || mv -T "$datadir" "$aside/data-$(date -u +%Y%m%dT%H%M%SZ)" || return; fi
     rm -f "$aside/rewind"
     mv -T "$aside/copy" "$datadir" && sync "$aside" "${aside%/*}"
 }
 
+# copy_data [outdated]: the word says that the present data are a copy that has never replicated, and need not be kept.
 # The old data stay in place until the copy is complete. A copy burdens the primary, so each failure lengthens the pause.
 copy_data() {
     change_setting upstream ""
     [ "$(date +%s)" -ge "${next_copy:-0}" ] && attempt copy has_room_for_copy || return
-    attempt copy run_copy && forget_order rejoin
+    attempt copy run_copy "$1" && has_copied=yes && forget_order rejoin
     next_copy=$(($(date +%s) + ${copy_pause:=0}))
     copy_pause=$((copy_pause < 600 ? copy_pause * 2 + 10 : copy_pause))
 }
@@ -184,7 +183,7 @@ follow_log() {
     [ "$stalled_at" = "$last_timeline $replayed" ] || stalled_at="$last_timeline $replayed" stalls=0
     stalls=$((stalls + 1))
     if [ "$stalls" -ge 10 ] && is_too_old; then
-        copy_data
+        copy_data ${has_copied:+outdated}
     elif [ "$stalls" = 10 ]; then
         # A server that has heard of an abandoned timeline looks for no other until it starts again.
         stop_server 60
@@ -224,7 +223,7 @@ seek_promotion() {
     case $verdict in
         proven | unproven) [ -z "$(noted state)" ] || set_state electable; publish "master-$id" 1000 ;;
         create) attempt create create_database; return ;;
-        other | behind) [ "$system" = 0 ] || [ -z "$(noted state)" ] || set_state outdated ;;
+        other | behind) case $kind:$(noted state) in broken:* | starting:* | *:) ;; *) set_state outdated ;; esac ;;
         *)
             # At first, the other nodes may just not have noticed yet.
             [ $((rounds += 1)) -gt 10 ] || return
@@ -256,5 +255,6 @@ rejoin() {
     done
     rm -f "$aside/rewind"
     touch "$run/settled"
+    publish "$id-has-seen-primary" yes --private
     set_state ""
 }

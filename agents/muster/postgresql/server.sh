@@ -148,6 +148,13 @@ raise_limits() {
     write_settings
 }
 
+# The primary repeats this, because an administrator may replace pg_hba.conf at any time.
+admit_role() {
+    ! grep -qs "^host.* $ROLE " "$(noted rules)" || return 0
+    as_owner sed -i --follow-symlinks "1i host replication,postgres $ROLE samenet scram-sha-256" "$(noted rules)"
+    ! is_running || kill -s HUP "$postmaster"
+}
+
 # Once the server has opened its log file, pg_ctl only refers to that.
 print_last_error() {
     # shellcheck disable=SC2012
@@ -160,9 +167,8 @@ print_last_error() {
 # Returns after a few seconds, even if the replay goes on.
 start_standby() {
     raise_limits
-    rules=$(configured hba_file) || return
-    grep -qs "^host.* $ROLE " "$rules" ||
-        as_owner sed -i --follow-symlinks "1i host replication,postgres $ROLE samenet scram-sha-256" "$rules"
+    configured hba_file >"$run/rules" || return
+    admit_role
     # That file overrides ours, and pg_basebackup -R writes into it.
     ! grep -qs '^primary_' "$datadir/postgresql.auto.conf" || as_owner sed -i 's/^primary_/#&/' "$datadir/postgresql.auto.conf"
     # A promotion that did not happen can have left these; see skip_timelines.
