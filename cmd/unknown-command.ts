@@ -4,6 +4,8 @@ import { commands } from "./commands.ts";
 
 /** The command that does what a word suggests. Its capitals stand for the arguments that it needs. */
 const MEANT: Record<string, string> = {
+  ack: "muster check --acknowledge ID",
+  acknowledge: "muster check --acknowledge ID",
   ban: "pcs resource ban RESOURCE",
   cleanup: "pcs resource cleanup",
   clear: "pcs resource clear RESOURCE",
@@ -17,6 +19,7 @@ const MEANT: Record<string, string> = {
   fence: "pcs stonith fence NODE",
   maintenance: "pcs node maintenance NODE",
   move: "pcs resource move RESOURCE",
+  reboot: "muster rolling reboot",
   refresh: "pcs resource refresh",
   restart: "pcs resource restart RESOURCE",
   standby: "pcs node standby NODE",
@@ -37,11 +40,13 @@ const MEANT: Record<string, string> = {
 
 /** Words that may as well mean a node, or the cluster. */
 const ALSO: Record<string, string> = {
-  maintenance: "For one resource: pcs resource meta RESOURCE maintenance=true",
+  maintenance:
+    "For one resource: pcs resource meta RESOURCE maintenance=true\nFor the cluster: pcs property set maintenance-mode=true",
   restart: "For the cluster, one node after the other: muster rolling restart",
   start: "For a node: pcs cluster start NODE",
   stop: "For a node: pcs cluster stop NODE",
-  unmaintenance: "For one resource: pcs resource meta RESOURCE maintenance=",
+  unmaintenance:
+    "For one resource: pcs resource meta RESOURCE maintenance=\nFor the cluster: pcs property set maintenance-mode=false",
 };
 
 export function unknownCommand(word: string, rest: readonly string[]): string {

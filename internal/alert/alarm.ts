@@ -77,6 +77,8 @@ const NEWS_WITH_INCIDENT = kinds(
 const Problem = z.object({
   key: z.string(),
   text: z.string(),
+  /** Of the finding that was told. */
+  id: z.string().optional(),
   /** It is a finding of `muster check`. */
   checked: z.boolean(),
   /** Its level at the last look, since when it has that, and the level that the recipient knows of. */
@@ -103,7 +105,7 @@ export interface Alarm {
   /** The findings that are new or have become worse. */
   worse: Finding[];
   /** What was told, and is over or has become less grave. */
-  over: { text: string; returns: number }[];
+  over: { text: string; returns: number; acknowledged?: true }[];
   /** For the next look, if the message is delivered. */
   memory: string;
   /** A change waits for a second look, or a problem for its end. */
@@ -144,6 +146,7 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
       worse.push(found);
       Object.assign(problem, {
         told: problem.level,
+        id: found.id,
         text: found.text.slice(0, 160),
         // The engine sums up the repetitions of an incident.
         returns: hasIncident ? 0 : (problem.returns ?? 0),
@@ -165,7 +168,8 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
     else Object.assign(known, told);
   }
   const waitMs = isChecked ? 0 : CHECK_MS;
-  const over = worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, waitMs, nowMs);
+  const over =
+    worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, overview, waitMs, nowMs);
   soon ||= problems.some(({ told }) => told > NONE);
   const kept = problems.filter(
     (each) =>
@@ -292,7 +296,12 @@ function isPartOfWork(found: Finding, overview: Overview, isMoving: boolean): bo
 }
 
 /** Marks what has become better as told, and returns that. What ends at about the same time goes into one message. */
-function takeRecoveries(problems: Problem[], waitMs: number, nowMs: number): Alarm["over"] {
+function takeRecoveries(
+  problems: Problem[],
+  { acknowledged = [] }: Overview,
+  waitMs: number,
+  nowMs: number,
+): Alarm["over"] {
   // A node that is offline and no longer unclean is no news while a service is still down.
   const isDown = problems.some(({ level, told }) => level === DOWN && told === DOWN);
   const better = problems
@@ -300,5 +309,11 @@ function takeRecoveries(problems: Problem[], waitMs: number, nowMs: number): Ala
     .filter((each) => each.level < each.told && (!each.returns || lasts(each, FLAPPING_MS, nowMs)));
   if (!better.every((each) => lasts(each, LASTING_MS + waitMs, nowMs))) return [];
   for (const each of better) each.told = each.level;
-  return better.map(({ text, returns }) => ({ text, returns: returns ?? 0 }));
+  return better.map(({ id = "", text, returns }) => ({
+    text,
+    returns: returns ?? 0,
+    ...([id, id.split(":")[0]!].some((name) => acknowledged.includes(name)) && {
+      acknowledged: true,
+    }),
+  }));
 }

@@ -84,13 +84,19 @@ function summaryOf({ kind, node, incidents, worse, over, assessment }: Report): 
       const first = gravestOf(incidents)!;
       const more = incidents.length > 1 ? [`${incidents.length} incidents in all`] : [];
       const [longest] = first.absences.toSorted((a, b) => downMs(b) - downMs(a));
-      return [first.cause, ...(longest ? [downtimeText(longest)] : []), ...more].join("; ");
+      const parts = [first.cause, ...(longest ? [downtimeText(longest)] : [])];
+      // A long cause must not push a service that is still down out of the subject.
+      return [...(longest?.toMs === null ? parts.toReversed() : parts), ...more].join("; ");
     }
     case "problem":
       return gravestFirst(worse)
         .map(({ text }) => text)
         .join("; ");
     case "recovery":
+      if (over.some(({ acknowledged }) => acknowledged))
+        return over
+          .map(({ text, acknowledged }) => `${acknowledged ? "Acknowledged" : "Resolved"}: ${text}`)
+          .join("; ");
       return assessment.overall === "ok"
         ? "All is well again"
         : `Resolved: ${over.map(({ text }) => text).join("; ")}`;
@@ -140,9 +146,10 @@ export function bodyOf(report: Report): string {
     ]),
     ...labelled(
       "Over",
-      over.map(({ text, returns }) =>
-        returns > 0 ? `${text} (it was seen ${returns + 1} times)` : text,
-      ),
+      over.map(({ text, returns, acknowledged }) => {
+        if (acknowledged) return `${text} (it was acknowledged, and may not be repaired)`;
+        return returns > 0 ? `${text} (it was seen ${returns + 1} times)` : text;
+      }),
     ),
     ...labelled("Now", findings.length > 0 ? findings : [calm]),
     "",

@@ -175,7 +175,7 @@ export const ENGLISH_EXPLANATIONS = {
   "explain.not-recovered": "will not be recovered",
   "explain.nowhere": "nowhere",
   "explain.obstacle-remains":
-    "The commands below are not enough, because another obstacle remains. Ask again after you have run them.",
+    "What is advised below is not enough, because another obstacle remains. Ask again afterwards.",
   "explain.on-every-node": "{why}, on every node",
   "explain.on-fail": "{failure}; on-fail is {onFail}",
   "explain.on-node": "on {node}: {why}",

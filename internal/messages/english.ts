@@ -218,7 +218,7 @@ export const ENGLISH = {
     "'journalctl -u corosync-qdevice' on {node} tells whether that node could not reach the arbitrator, or the arbitrator voted for the other partition",
   "check-ticket": "'crm_ticket --info' shows whether the ticket is granted now",
   "ask-all-nodes":
-    "the cause is in the files of the node that was the DC then; 'muster incident save' collects those of all nodes",
+    "for more about the cause, run 'muster incident timeline' on the node that was the DC then; 'muster incident save' collects the files of all nodes",
   "ask-dc":
     "the cause is in the files of {node}, which was the DC; run 'muster incident save' again when that node answers",
 

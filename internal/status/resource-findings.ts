@@ -1,3 +1,4 @@
+import { md5 } from "../base/mod.ts";
 import { nameList, say } from "../messages/mod.ts";
 import { failsItsChecks, ofChecks } from "./check-findings.ts";
 import { finding } from "./finding.ts";
@@ -53,6 +54,7 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   if (kind !== null && !isTold && !(kind === "not-running" && facts.stopAll))
     yield {
       ...finding(kind, id, blamed && !isDue ? [nounOf(resource), "cleanup", id] : [], detail),
+      ...(blamed && !isDue && { causes: causesOf(facts, id) }),
       ...(kind === "failed-before" &&
         resource.oldFailures === "repaired" && { severity: "notice" }),
     };
@@ -69,6 +71,15 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   );
   if (resource.endMaintenance) yield finding("resource-maintenance", id, resource.endMaintenance);
   else if (!byNode) yield finding("unmanaged", id);
+}
+
+/** An acknowledgement covers only these ways of failing. An agent's reason may name a process or a time. */
+function causesOf({ failures }: Facts, id: string): string[] {
+  const own = failures.filter(({ resource }) => resource === id);
+  const ways = own.map(
+    ({ action, result, reason }) => `${action} ${result} ${reason.replace(/\d+/g, "")}`,
+  );
+  return [...new Set(ways)].map((way) => md5(way).slice(0, 8));
 }
 
 /** Whether the same part of another replica of its bundle is in service. */

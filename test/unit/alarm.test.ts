@@ -208,7 +208,7 @@ test("the subject names the gravest incident and its longest outage", () => {
     incident("long", "failure", 50, 40_000),
   ];
   expect(subject(short, long)).toStartWith("[] long; s1 was down for 40");
-  expect(subject(long, incident("open", "failure", null))).toStartWith("[] open;");
+  expect(subject(long, incident("open", "failure", null))).toStartWith("[] s0 is still down; open");
   expect(subject(incident("open", "failure", null), incident("twice", "ran-twice"))).toStartWith(
     "[] twice;",
   );
@@ -256,4 +256,18 @@ test("an incident about a problem that is already known is not resolved before t
     see(60, [found], failed);
     expect([see(120, [found], failed), see(60, []).length]).toEqual([[], 1]);
   }
+});
+
+test("an acknowledgement is not told as a repair", () => {
+  const occasion = { ordered: false, busy: false };
+  let { memory } = alarmOf(judge(FACTS, [DOWN]), {
+    ...occasion,
+    memory: "",
+    nowMs: 0,
+    incident: "web failed",
+  });
+  const overview = judge({ ...FACTS, acknowledged: [DOWN.id] }, [DOWN]);
+  ({ memory } = alarmOf(overview, { ...occasion, memory, nowMs: 15_000 }));
+  const news = { ...alarmOf(overview, { ...occasion, memory, nowMs: 30_000 }), incidents: [] };
+  expect(subjectOf(reportOf("recovery", overview, news, 0))).toBe(`[] Acknowledged: ${DOWN.text}`);
 });

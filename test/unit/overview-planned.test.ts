@@ -2,10 +2,12 @@
 import { expect, test } from "bun:test";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import {
+  acknowledgedIn,
   factsOf,
   judge,
   judgePartialView,
   noFacts,
+  setAcknowledgement,
   withDueStarts,
 } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
@@ -71,4 +73,35 @@ test("a node is not critical during its own turn of a rolling restart", () => {
       verdictWith("node1", true),
     ]).toEqual(["warning", "critical", "critical"]);
   }
+});
+
+test("an acknowledged failure does not cover another way of failing", () => {
+  const failing = (result: string, reason: string) => ({
+    ...madeUpFacts(),
+    resources: [resource({ serving: false, instances: [], failCounts: { node1: 1_000_000 } })],
+    failures: [
+      {
+        resource: "web",
+        node: "node1",
+        action: "start",
+        intervalMs: 0,
+        at: 0,
+        durationMs: 0,
+        result,
+        reason,
+      },
+    ],
+  });
+  const cib = new Element("cib");
+  setAcknowledgement(
+    cib,
+    "given-up:web",
+    "known",
+    judge(failing("error", "process 71 ended")).findings,
+  );
+  const later = [failing("error", "process 93 ended"), failing("not installed", "")];
+  expect(later.map((facts) => aboutWeb(judge({ ...facts, ...acknowledgedIn(cib) })))).toEqual([
+    [],
+    ["critical given-up"],
+  ]);
 });
