@@ -36,7 +36,6 @@ import operationsAndFencing from "../../../packaging/docs/operations-and-fencing
   type: "text",
 };
 import packages from "../../../packaging/docs/packages.md" with { type: "text" };
-import pgsql from "../../../packaging/docs/pgsql.md" with { type: "text" };
 import platforms from "../../../packaging/docs/platforms.md" with { type: "text" };
 import quorumDevice from "../../../packaging/docs/quorum-device.md" with { type: "text" };
 import remoteLimits from "../../../packaging/docs/remote-limits.md" with { type: "text" };
@@ -68,7 +67,6 @@ export const GUIDES: Record<string, string> = {
   "health-checks": healthChecks,
   "file-server": fileServer,
   database,
-  pgsql,
   openstack,
   "remote-nodes": remoteNodes,
   "shared-file-systems": sharedFileSystems,
@@ -131,6 +129,7 @@ export const ALIASES: Record<string, string> = {
   mistakes: "commands",
   nodes: "remote-nodes",
   overview: "commands",
+  pgsql: "database",
   remote: "remote-nodes",
   watchdog: "sbd",
 };
