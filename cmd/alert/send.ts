@@ -10,12 +10,16 @@ import {
 } from "../../internal/alert/mod.ts";
 import type { Result } from "../../internal/base/mod.ts";
 import { deliver, recipientText, sendHeartbeat } from "../../internal/command-support/alert/mod.ts";
-import { readCib, readOverview } from "../../internal/command-support/cluster/mod.ts";
+import {
+  readCib,
+  readOverview,
+  savedFindings,
+} from "../../internal/command-support/cluster/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { keepChecked } from "../../internal/command-support/status/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
 import type { Look, LookAnswer } from "../../internal/node/mod.ts";
-import type { Finding, Overview } from "../../internal/status/mod.ts";
+import { type Finding, judge, type Overview } from "../../internal/status/mod.ts";
 import { incidentsToTell } from "./incidents.ts";
 
 /** An engine of 0.3.0 that still runs after an upgrade gives no more than the period and the faults. */
@@ -49,6 +53,7 @@ export async function send(env: NodeJS.ProcessEnv): Promise<number> {
     ...look,
     incident: gravestOf(incidents)?.cause,
     unheard,
+    all: judge({ ...overview, acknowledged: [] }, savedFindings(overview)).findings,
     nowMs,
   });
   const news = { ...changes, incidents };

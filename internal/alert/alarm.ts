@@ -77,8 +77,6 @@ const NEWS_WITH_INCIDENT = kinds(
 const Problem = z.object({
   key: z.string(),
   text: z.string(),
-  /** Of the finding that was told. */
-  id: z.string().optional(),
   /** It is a finding of `muster check`. */
   checked: z.boolean(),
   /** Its level at the last look, since when it has that, and the level that the recipient knows of. */
@@ -116,6 +114,8 @@ interface Occasion extends Pick<Look, "memory" | "ordered" | "busy"> {
   /** The cause of the incident that this look tells, if it tells one. */
   incident?: string | undefined;
   unheard?: Unheard | undefined;
+  /** The findings with those that are acknowledged. */
+  all?: Finding[];
   nowMs: number;
 }
 
@@ -126,8 +126,9 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
   const explained = memory.explained || occasion.ordered || hasIncident;
   const isChecked =
     overview.engine === "running" && overview.findings.every(({ kind }) => kind !== "unchecked");
-  const present = presentProblems(overview);
-  const problems = updated(memory.problems, present, { overview, isChecked, nowMs });
+  const present = presentProblems(overview.findings);
+  const hidden = new Set(presentProblems(occasion.all ?? []).keys()).difference(present);
+  const problems = updated(memory.problems, present, { overview, hidden, isChecked, nowMs });
   const worse: Finding[] = [];
   let soon = false;
   for (const problem of problems) {
@@ -146,7 +147,6 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
       worse.push(found);
       Object.assign(problem, {
         told: problem.level,
-        id: found.id,
         text: found.text.slice(0, 160),
         // The engine sums up the repetitions of an incident.
         returns: hasIncident ? 0 : (problem.returns ?? 0),
@@ -169,7 +169,7 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
   }
   const waitMs = isChecked ? 0 : CHECK_MS;
   const over =
-    worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, overview, waitMs, nowMs);
+    worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, hidden, waitMs, nowMs);
   soon ||= problems.some(({ told }) => told > NONE);
   const kept = problems.filter(
     (each) =>
@@ -217,7 +217,7 @@ function lasts({ sinceMs }: Problem, ms: number, nowMs: number): boolean {
 }
 
 /** The gravest finding of each problem. */
-function presentProblems({ findings }: Overview): Map<string, Finding> {
+function presentProblems(findings: Finding[]): Map<string, Finding> {
   const keyOf = ({ id, kind, subject }: Finding): string => {
     if (OF_NODE.has(kind)) return `node:${subject}`;
     return OF_RESOURCE.has(kind) ? `resource:${subject}` : id;
@@ -228,10 +228,12 @@ function presentProblems({ findings }: Overview): Map<string, Finding> {
   return new Map([...Map.groupBy(counting, keyOf)].map(([key, [gravest]]) => [key, gravest!]));
 }
 
-function hasTrouble({ findings }: Overview): boolean {
-  return findings.some(
-    ({ kind, severity, trait }) =>
-      severity !== "notice" && (trait === "outage" || OF_RESOURCE.has(kind)),
+/** A service is down, or has failed lately. */
+function hasTrouble({ findings, resources }: Overview): boolean {
+  const isOld = (id: string): boolean =>
+    resources.some((each) => each.id === id && each.oldFailures);
+  return findings.some(({ kind, subject, trait }) =>
+    kind === "failed-before" ? !isOld(subject) : trait === "outage",
   );
 }
 
@@ -243,25 +245,32 @@ function levelOf(found: Finding | undefined, overview: Overview): number {
 function updated(
   known: Problem[],
   present: Map<string, Finding>,
-  { overview, isChecked, nowMs }: { overview: Overview; isChecked: boolean; nowMs: number },
+  {
+    overview,
+    hidden,
+    isChecked,
+    nowMs,
+  }: { overview: Overview; hidden: Set<string>; isChecked: boolean; nowMs: number },
 ): Problem[] {
   const keys = new Set(known.map(({ key }) => key));
   const fresh = [...present].flatMap(([key, found]) =>
     keys.has(key) ? [] : { ...blank(nowMs), key, checked: isOfCheck(found) },
   );
-  const heldDown = new Set(
-    overview.findings.flatMap(({ includes, resources }) =>
-      includes === undefined ? [] : resources.map((id) => `resource:${id}`),
+  const down = new Set(
+    overview.resources.flatMap(({ id, serving, disabled, keptUnpromoted }) =>
+      serving || disabled || keptUnpromoted ? [] : id,
     ),
   );
   const all = [...known, ...fresh].map((problem): Problem => {
     const found = present.get(problem.key);
     const level = levelOf(found, overview);
-    // What cannot be seen now, is listed under another cause, or is only just starting, is not over.
+    // A problem is not over while it cannot be seen, or while its resource is down or only just starting.
     const isUnknown =
       overview.engine !== "running" ||
       (problem.checked && !isChecked) ||
-      (found === undefined && heldDown.has(problem.key)) ||
+      (found === undefined &&
+        !hidden.has(problem.key) &&
+        down.has(problem.key.replace(/^.*?:/, ""))) ||
       (problem.key === INCIDENT && hasTrouble(overview)) ||
       found?.kind === "under-way";
     if (level === problem.level || (level < problem.level && isUnknown)) return problem;
@@ -298,7 +307,7 @@ function isPartOfWork(found: Finding, overview: Overview, isMoving: boolean): bo
 /** Marks what has become better as told, and returns that. What ends at about the same time goes into one message. */
 function takeRecoveries(
   problems: Problem[],
-  { acknowledged = [] }: Overview,
+  acknowledged: Set<string>,
   waitMs: number,
   nowMs: number,
 ): Alarm["over"] {
@@ -309,11 +318,12 @@ function takeRecoveries(
     .filter((each) => each.level < each.told && (!each.returns || lasts(each, FLAPPING_MS, nowMs)));
   if (!better.every((each) => lasts(each, LASTING_MS + waitMs, nowMs))) return [];
   for (const each of better) each.told = each.level;
-  return better.map(({ id = "", text, returns }) => ({
-    text,
-    returns: returns ?? 0,
-    ...([id, id.split(":")[0]!].some((name) => acknowledged.includes(name)) && {
-      acknowledged: true,
-    }),
-  }));
+  // Beside other problems, the incident was only a repetition of theirs.
+  return better
+    .filter(({ key }) => key !== INCIDENT || better.length === 1)
+    .map(({ key, text, returns }) => ({
+      text,
+      returns: returns ?? 0,
+      ...(acknowledged.has(key) && { acknowledged: true }),
+    }));
 }

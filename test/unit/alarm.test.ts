@@ -236,14 +236,26 @@ test("of the accounts of a reset, the fullest is told once, and a silent node is
   ).toEqual({ incidents: whole, unheard: undefined });
 });
 
-test("a service that is listed under another cause is not resolved", () => {
-  const see = watcher();
-  const cause = { ...finding("given-up", "disk"), includes: [DOWN.id], resources: ["disk", "web"] };
-  expect([see(60, [DOWN]), see(120, [cause]), see(60, [])]).toEqual([
-    ["not-running"],
-    ["given-up"],
-    ["over 0,over 0"],
-  ]);
+test.each([DOWN, finding("commits-wait", "web")])(
+  "$kind is not resolved while its service is down for another cause",
+  (found) => {
+    const cluster = { resources: [] as unknown[] };
+    const see = watcher(cluster);
+    see(60, [found]);
+    cluster.resources = [{ id: "web", agent: "", serving: false }];
+    expect(see(120, [finding("given-up", "disk")])).toEqual(["given-up"]);
+    cluster.resources = [];
+    expect(see(60, [])).toEqual(["over 0,over 0"]);
+  },
+);
+
+test("an old failure elsewhere does not hold back the end of an incident", () => {
+  const see = watcher({
+    resources: [{ id: "db", agent: "", serving: true, oldFailures: "barring" }],
+  });
+  const old = [finding("failed-before", "db")];
+  see(60, old);
+  expect(see(60, old, { incident: "node2 was lost" })).toEqual(["over 0"]);
 });
 
 test("an incident about a problem that is already known is not resolved before that problem", () => {
@@ -258,16 +270,26 @@ test("an incident about a problem that is already known is not resolved before t
   }
 });
 
-test("an acknowledgement is not told as a repair", () => {
-  const occasion = { ordered: false, busy: false };
-  let { memory } = alarmOf(judge(FACTS, [DOWN]), {
-    ...occasion,
-    memory: "",
-    nowMs: 0,
-    incident: "web failed",
-  });
-  const overview = judge({ ...FACTS, acknowledged: [DOWN.id] }, [DOWN]);
-  ({ memory } = alarmOf(overview, { ...occasion, memory, nowMs: 15_000 }));
-  const news = { ...alarmOf(overview, { ...occasion, memory, nowMs: 30_000 }), incidents: [] };
-  expect(subjectOf(reportOf("recovery", overview, news, 0))).toBe(`[] Acknowledged: ${DOWN.text}`);
+test.each([
+  [[DOWN], `[] Acknowledged: web has failed`],
+  [[], "[] All is well again"],
+])("an acknowledgement is told apart from a repair: case %#", (all, subject) => {
+  const overview = judge({ ...FACTS, acknowledged: [DOWN.id] }, all);
+  const failed = judge(FACTS, [finding("failed", "web")]);
+  let [memory, nowMs] = ["", 0];
+  const look = (seen: typeof overview, more: object) => {
+    nowMs += 15_000;
+    const alarm = alarmOf(seen, {
+      ordered: false,
+      busy: false,
+      memory,
+      nowMs,
+      ...more,
+    });
+    memory = alarm.memory;
+    return { ...alarm, incidents: [] };
+  };
+  for (const incident of ["web failed", "web failed again"]) look(failed, { incident });
+  look(overview, { all });
+  expect(subjectOf(reportOf("recovery", overview, look(overview, { all }), 0))).toBe(subject);
 });

@@ -4,7 +4,15 @@ import { ownCommand } from "../../host/agents/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
 import { finding, judge, type Overview, verdictOf } from "../../status/mod.ts";
-import { ageOf, isCurrent, mayCheck, PATIENT, readOverview, readSaved } from "../cluster/mod.ts";
+import {
+  ageOf,
+  hasRecentAnswers,
+  isCurrent,
+  mayCheck,
+  PATIENT,
+  readOverview,
+  readSaved,
+} from "../cluster/mod.ts";
 
 /** Names the process that checks now, so that no second one starts. */
 const RUNNING_FILE = `${Paths.runFolder}/check.pid`;
@@ -34,13 +42,14 @@ export async function keepChecked(overview: Overview): Promise<void> {
   if (isRemote(overview) || !(await callEngine("refreshCheck", {}, PATIENT)).ok) void checkHere();
 }
 
-/** The overview, after a new check if the cluster has changed and that is quick. */
+/** The overview, after a new check if the last one is out of date and a new one is quick. */
 export async function readCheckedOverview(): Promise<Overview> {
   const overview = await readOverview();
   if (!isDue(overview) || (isRemote(overview) && !mayCheck())) return overview;
   const waitMs = WAIT_MS[verdictOf(overview) === "unknown" ? "withoutVerdict" : "withVerdict"];
   await keepChecked(overview);
-  const isBehind = overview.findings.some(({ kind }) => kind === "unchecked");
+  const isBehind =
+    !hasRecentAnswers(readSaved()) || overview.findings.some(({ kind }) => kind === "unchecked");
   if (!isBehind || (readSaved()?.tookMs ?? 0) > waitMs) return overview;
   for (const endMs = performance.now() + waitMs; performance.now() < endMs && isDue(overview); ) {
     await Bun.sleep(POLL_MS);
