@@ -58,6 +58,10 @@ export class IncidentAlerts {
   #orderedMs = -Infinity;
   #tickMs: number | null = null;
   #lackedQuorum = false;
+  /** When this node last found itself without quorum. */
+  #cutOffMs = Infinity;
+  /** This node has made the latest look, and has had quorum since then. */
+  #hasLatest = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -74,6 +78,8 @@ export class IncidentAlerts {
   /** Is told of every event that this node records. */
   see(event: ClusterEvent): void {
     if (!this.#isConfigured) return;
+    if (event.kind === "quorum" && !event.quorate)
+      [this.#cutOffMs, this.#hasLatest] = [this.#nowMs, false];
     if (ORDERS.includes(event.kind)) this.#orderedMs = this.#nowMs;
     if (this.#unreported.note(event, this.#nowMs)) this.#busyMs = this.#nowMs;
     if (this.#tickMs !== TICK_MS.busy) this.#tickAfter(TICK_MS.busy);
@@ -166,8 +172,18 @@ export class IncidentAlerts {
       delivery.dueMs = begunMs + (answer.soon ? LOOK_MS.soon : LOOK_MS.usual);
       Object.assign(delivery, { lookedMs: begunMs, failures: 0, error: undefined });
     } else this.#failed(recipient, answer.error, outcome);
-    const { memory, error, reportedMs } = delivery;
-    const agoMs = Math.floor(Math.min(nowMs - reportedMs, RETRY.forMs));
+    this.#hasLatest = this.#parts.membership.quorum?.quorate === true;
+    this.#share(recipient);
+  }
+
+  /** A node that returns may become the DC, so it has to know what was told without it. */
+  nodeJoined(): void {
+    if (this.#hasLatest) for (const recipient of this.#deliveries.keys()) this.#share(recipient);
+  }
+
+  #share(recipient: string): void {
+    const { memory, error, reportedMs } = this.#deliveryTo(recipient);
+    const agoMs = Math.floor(Math.min(this.#nowMs - reportedMs, RETRY.forMs));
     this.#parts.effects.send({ kind: "reported", recipient, agoMs, memory, error });
   }
 
@@ -204,7 +220,14 @@ export class IncidentAlerts {
     error,
   }: Extract<GroupMessage, { kind: "reported" }>): void {
     const delivery = this.#deliveryTo(recipient);
-    delivery.reportedMs = Math.max(delivery.reportedMs, this.#nowMs - agoMs);
+    const untilMs = this.#nowMs - agoMs;
+    // The side with quorum has told of the split. What this node saw of it is no second incident.
+    const coversSplit =
+      this.#parts.group.outvoted &&
+      delivery.reportedMs < this.#cutOffMs &&
+      this.#cutOffMs < untilMs;
+    delivery.reportedMs = Math.max(delivery.reportedMs, coversSplit ? this.#nowMs : untilMs);
+    this.#hasLatest = false;
     Object.assign(delivery, { memory, error });
   }
 

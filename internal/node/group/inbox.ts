@@ -56,8 +56,11 @@ export class Inbox {
     if (applied.changed && reason === "client") {
       this.#parts.membership.changedByTool(applied.before, requests.some(isWholesale));
     }
-    if (reason === "join") this.#parts.membership.historyArrived(by);
-    if (reason === "join") this.#parts.sharedCheck.nodeJoined();
+    if (reason === "join") {
+      this.#parts.membership.historyArrived(by);
+      this.#parts.sharedCheck.nodeJoined();
+      this.#parts.incidents.nodeJoined();
+    }
     if (applied.changed && reason === "fenced") this.#parts.membership.fencingRecorded();
     if (reason !== "client" && applied.failure === null) this.#parts.membership.checkQuorumRecord();
     if (result !== undefined) effects.toController({ type: "result", result });

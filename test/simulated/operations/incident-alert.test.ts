@@ -1,13 +1,13 @@
 /** When the built-in alert agent runs, and on which node. */
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
 import { Node } from "../../../internal/node/mod.ts";
-import { running, service, settle } from "../clusters.ts";
+import { running, service, setProperty, settle } from "../clusters.ts";
 
 afterEach(() => mock.restore());
 
 /** A cluster with the alert. Its agent ends at once, with `agent.code`; `sent` has the faults of each success. */
 function withAlert() {
-  const agent = { code: 0, runs: 0, beats: 0 };
+  const agent = { code: 0, runs: 0, beats: 0, memory: "" };
   const sent: string[] = [];
   const { step } = Node.prototype;
   spyOn(Node.prototype, "step").mockImplementation(function (this: Node, event, now) {
@@ -17,10 +17,12 @@ function withAlert() {
       if (JSON.parse(effect.env["MUSTER_ALERT_LOOK"]!).heartbeat) agent.beats += 1;
       if (faults !== "") agent.runs += 1;
       if (faults !== "" && agent.code === 0) sent.push(faults);
+      // Its memory is all that it has sent.
+      agent.memory = JSON.parse(effect.env["MUSTER_ALERT_LOOK"]!).memory;
       const outcome = {
         outcome: "exited",
         code: agent.code,
-        stdout: "",
+        stdout: JSON.stringify({ memory: agent.memory + faults }),
         stderr: "",
         runMs: 0,
       } as const;
@@ -132,4 +134,17 @@ test("the other nodes know of a disk that hangs, until it works again", () => {
   };
   expect(seenAfter("it hangs")).toEqual([{ node: "node1", reason: "it hangs" }]);
   expect(seenAfter(null)).toBeUndefined();
+});
+
+test("a DC that was cut off does not tell that again, and learns what the others have told", () => {
+  const { cluster, agent, sent, dc } = withAlert();
+  setProperty(cluster, "stonith-enabled", "false");
+  const id = Number(dc.slice(-1));
+  cluster.ring.partition([[1, 2, 3].filter((each) => each !== id), [id]]);
+  cluster.run(35_000);
+  expect(sent).toEqual([`${dc} was lost`]);
+  cluster.ring.heal();
+  cluster.run(150_000);
+  expect(cluster.call("node1", "info", {}).dc).toBe(dc);
+  expect([sent, agent.memory]).toEqual([[`${dc} was lost`], `${dc} was lost`]);
 });
