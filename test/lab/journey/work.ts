@@ -36,9 +36,8 @@ export const INIT: Step = {
     const nodes = site.members.map(withAddresses).join(" ");
     const arbitrator = site.shape === "pair" ? " --arbitrator node3" : "";
     await site.type(`echo lab | muster init ${nodes}${arbitrator} --watchdog ${WATCHDOG}`);
-    // The machines see the load of the host. init.ts and watchdog-life.ts prove watchdogs.
+    // The machines see the load of the host.
     await site.type("pcs property set load-threshold=0%");
-    await site.attempt("muster check --acknowledge watchdog-unproven");
   },
 };
 
@@ -88,7 +87,7 @@ export const UPGRADE: Step = {
     await roll(site, "restart --run upgrade");
     for (const node of site.machines.filter((each) => !site.members.includes(each)))
       await site.type("dpkg -i /lab/later.deb", node);
-    await site.type(`pcs property set watchdog-lease=true; muster check --acknowledge watchdog-unproven
+    await site.type(`pcs property set watchdog-lease=true
       muster example service unit=haproxy address=${VIP} check=http://localhost/ >web.yaml
       muster example service unit=shop address=${SHOP} check=http://localhost:8080/ prefix=shop >shop.yaml
       muster apply --prune web.yaml shop.yaml --yes --wait`);
