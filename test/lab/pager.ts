@@ -39,7 +39,7 @@ async function routine(): Promise<void> {
   const sinceS = nowS();
   // Each kind of work is done at least once.
   for (let i = 0; i < ROUTINE.length || nowS() < sinceS + minutes * 60; i++) {
-    await takeOrEnd(ROUTINE[i % ROUTINE.length]!);
+    await take(site, ROUTINE[i % ROUTINE.length]!);
     await Bun.sleep(REST_S * 1000);
   }
   for (const burner of burners) burner.kill();
