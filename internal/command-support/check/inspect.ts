@@ -18,7 +18,7 @@ import {
 } from "../../check/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
 import { runOnCopy } from "../../pcs/mod.ts";
-import { type Finding, finding, isOfCheck, judge } from "../../status/mod.ts";
+import { brokenLinks, type Finding, finding, isOfCheck, judge } from "../../status/mod.ts";
 import type { Site } from "../../work/mod.ts";
 import {
   faultsAge,
@@ -83,6 +83,7 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
     const result = JSON.stringify({
       ...keysOf(live),
       ...times,
+      lackedLink: brokenLinks(live.ring).length > 0,
       faultsAgeMs: faultsAge(saved, lasting),
       ...sbdTimeoutsOf(survey),
       cibVersion: lacksAgent ? live.cibVersion : undefined,

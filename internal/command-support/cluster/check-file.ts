@@ -28,6 +28,8 @@ export interface Saved {
   /** In seconds, from SBD's disks and settings. */
   msgwait?: number | undefined;
   watchdog?: number | undefined;
+  /** A link was down, so some nodes and devices may not have been reached. */
+  lackedLink?: boolean;
   /** Set while an agent is missing. The probe that finds it again changes nothing but this version. */
   cibVersion?: string | undefined;
   /** The second list is from the simulation of single failures. */

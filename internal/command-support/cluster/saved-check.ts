@@ -1,7 +1,7 @@
 /** What the last result of `muster check` still says about the cluster as it is now. */
 import { md5 } from "../../base/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
-import { type Facts, type Finding, finding, judge } from "../../status/mod.ts";
+import { brokenLinks, type Facts, type Finding, finding, judge } from "../../status/mod.ts";
 import { readSaved, type Saved } from "./check-file.ts";
 
 /** What agents and fence devices have said counts for this long. */
@@ -49,6 +49,7 @@ function describes(saved: Saved, facts: Facts): boolean {
 export function isCurrent(saved: Saved | null, facts: Facts): boolean {
   if (!hasRecentAnswers(saved) || !describes(saved, facts)) return false;
   if ((saved.cibVersion ?? facts.cibVersion) !== facts.cibVersion) return false;
+  if (saved.lackedLink && brokenLinks(facts.ring).length === 0) return false;
   const pauseMs = Math.max(REPAIR.leastMs, REPAIR.shareOfAge * (saved.faultsAgeMs ?? 0));
   return (
     ageOf(saved.endedMs) < pauseMs || counting(faultsIn(saved.findings.lasting), facts).length === 0
