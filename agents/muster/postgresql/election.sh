@@ -19,7 +19,7 @@ read_position() {
     kind=broken
     is_running || return 0
     kind=starting
-    "$bindir/pg_isready" -q -U "$owner" -d "$local_server" || return 0
+    as_owner "$bindir/pg_isready" -q -d "$local_server" || return 0
     answer=$(query "$local_server replication=database" -c "
         select pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn(), case when greatest((select max(oid) from pg_database), (select max(oid) from pg_roles),
             (select max(oid) from pg_class)) < $FIRST_USER_OID then 'unused' else 'used' end
