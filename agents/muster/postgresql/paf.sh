@@ -34,6 +34,6 @@ die $@ || $!;
 # paf ACTION [SECONDS]
 paf() {
     OCF_RESKEY_bindir=$bindir OCF_RESKEY_pgdata=$pgdata OCF_RESKEY_datadir=$datadir OCF_RESKEY_maxlag=0 \
-        OCF_RESKEY_start_opts="-c config_file=$run/postgresql.conf" \
+        HA_debug=${HA_debug:-0} OCF_RESKEY_start_opts="-c config_file=$run/postgresql.conf" \
         timeout --foreground "${2:-0}" perl -e "$PAF_LOADER" "$run/paf" "$node" "$PAF" "$1"
 }
