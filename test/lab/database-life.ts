@@ -50,7 +50,7 @@ async function setUpWithPaf(): Promise<void> {
     createDatabase(node);
     must(
       node,
-      `printf '%s\\n' "listen_addresses = '*'" "wal_log_hints = on" "synchronous_standby_names = 'ANY 1 (*)'" \\
+      `printf '%s\\n' "listen_addresses = '*'" "wal_log_hints = on" "wal_keep_size = 1GB" "synchronous_standby_names = 'ANY 1 (*)'" \\
         "primary_conninfo = 'host=${VIP} user=replicator password=lab application_name=${node} target_session_attrs=primary keepalives_idle=1 keepalives_interval=1 tcp_user_timeout=3000'" \\
         >/etc/postgresql/17/main/conf.d/cluster.conf
       printf '%s\\n' "host replication all samehost reject" "host replication,postgres replicator samenet scram-sha-256" \\
