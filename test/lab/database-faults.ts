@@ -9,7 +9,7 @@ import { addressOf, Client, primaryOf } from "./database/client.ts";
 import { addDisk, FAULTS, LIMIT_S, powerOn } from "./database/faults.ts";
 import { createDatabase, databaseRoot, inSync, NODES, setUpByGuide } from "./database/guide.ts";
 import { install, must, on, until } from "./machines.ts";
-import { addHardware, resets, setSwitch, WATCHDOG } from "./sbd/hardware.ts";
+import { addHardware, removeHardware, resets, setSwitch, WATCHDOG } from "./sbd/hardware.ts";
 
 const SEED = Number(process.env["SEED"] ?? 1);
 const COUNT = Number(process.env["FAULTS"] ?? 40);
@@ -93,3 +93,4 @@ await runChecks({ nodes: 3, bare: true, root: databaseRoot }, [
   { name: "faults", run: faults, spoils: true },
   { name: "planted", run: planted, spoils: true },
 ]);
+removeHardware();

@@ -15,7 +15,7 @@ import {
 } from "./database/guide.ts";
 import { PATRONI, setUpPatroni } from "./database/patroni.ts";
 import { lab, must, until } from "./machines.ts";
-import { addHardware } from "./sbd/hardware.ts";
+import { addHardware, removeHardware } from "./sbd/hardware.ts";
 import { initProven } from "./sbd/proven.ts";
 
 /** Seconds, by the database's name and what was measured. */
@@ -103,6 +103,7 @@ await runChecks({ nodes: 6, bare: true, root: databaseRoot, prepare }, [
   { name: "database", run: guide },
   { name: "patroni", run: patroni },
 ]);
+removeHardware();
 
 for (const [what, beside = what] of [
   ["switch"],
