@@ -491,7 +491,9 @@ export class Fencer {
     const sawBegin = pending !== undefined && this.#headStart.durations.sawBegin(pending);
     this.#context.emit({ type: "notify", record, byUs, tookMs, sawBegin });
     const { action, target, delegate, client, reason } = record;
-    const isBack = record.status === STATUS_CANCELLED && this.#members.includes(target);
+    const isBack =
+      record.status === STATUS_CANCELLED &&
+      [target, record.origin].every((name) => this.#members.includes(name));
     const end = { delegate, succeeded: record.state === "done", reason, ...(isBack && { isBack }) };
     this.#context.record({ kind: "fencing-ended", node: target, action, client, ...end });
     const waiting = this.#waiting.get(record.id) ?? [];
@@ -531,7 +533,7 @@ export class Fencer {
       if (!left.includes(record.origin)) continue;
       // Nobody leads it any more. Whoever needs it asks again.
       const reason = `${record.origin}, which coordinated the fencing, has left the cluster`;
-      const failure = { state: "failed", exitStatus: 1, status: 4, reason } as const;
+      const failure = { state: "failed", exitStatus: 1, status: STATUS_CANCELLED, reason } as const;
       this.#ended({ ...record, ...failure });
     }
     for (const operation of this.#operations.values()) {

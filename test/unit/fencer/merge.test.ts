@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { STATUS_CANCELLED } from "../../../internal/fencer/mod.ts";
 import { Cluster, cib, device, HOSTS } from "./stage.ts";
 
 test("who waits hears that the leader has left, though a node that was cut off gave it up before", () => {
@@ -11,4 +12,13 @@ test("who waits hears that the leader has left, though a node that was cut off g
   expect(cluster.replies).toEqual([]);
   cluster.membership(["n2", "n4"]);
   expect(cluster.replies).toMatchObject([{ requestId: "second", exitStatus: 1 }]);
+});
+
+test("a fencing whose leader has left counts as cancelled, since no device has failed", () => {
+  const cluster = new Cluster(cib(device("power", HOSTS)), ["n1", "n2", "n4"]);
+  cluster.fence("n1");
+  cluster.membership(["n2", "n4"]);
+  expect(cluster.fencers.get("n2")!.history(null)).toMatchObject([
+    { state: "failed", exitStatus: 1, status: STATUS_CANCELLED },
+  ]);
 });
