@@ -16,9 +16,10 @@ export function withinSight(facts: Facts): Facts {
     undelivered: undefined,
     nodes: facts.nodes.map((each) => ({ ...each, spared: each.spared && !facts.quorate })),
     // A hidden constraint may forbid a start that seems to be due.
-    resources: resources.map(({ dueOn: _, ...each }) =>
-      each.orphaned ? knownByHistory(each) : each,
-    ),
+    resources: resources.map((each) => ({
+      ...(each.orphaned ? knownByHistory(each) : each),
+      dueOn: undefined,
+    })),
     fencing: mayHideDevice ? withHiddenDevice(fencing) : fencing,
   };
 }
