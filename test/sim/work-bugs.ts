@@ -98,7 +98,7 @@ export const WORK_BUGS: readonly Bug[] = [
   {
     name: "service-not-watched",
     file: "work/proof.ts",
-    from: "watchedMs >= this.#watchMs",
+    from: "watchedMs >= (lacksReport ? WATCH_MS : this.#watchMs)",
     to: "true",
     test: ["unit/degraded-jobs", "dies.*moves, before"],
   },
