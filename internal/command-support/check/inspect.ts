@@ -60,7 +60,7 @@ interface Wishes {
 }
 
 export async function inspect(source: Source, wishes: Wishes = {}): Promise<Inspection> {
-  const begun = performance.now();
+  const [begun, used] = [performance.now(), process.cpuUsage()];
   const { kind, overview } = source;
   const configured = clusterOf(source);
   const live = kind === "muster" ? overview : null;
@@ -83,6 +83,7 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
     const result = JSON.stringify({
       ...keysOf(live),
       ...times,
+      workedMs: process.cpuUsage(used).user / 1000,
       lackedLink: brokenLinks(live.ring).length > 0,
       faultsAgeMs: faultsAge(saved, lasting),
       ...sbdTimeoutsOf(survey),

@@ -23,6 +23,8 @@ export interface Saved {
   askedMs: number;
   endedMs: number;
   tookMs: number;
+  /** Its processor time, which leaves out the wait for a silent node. */
+  workedMs?: number;
   /** For how long the nodes and devices had then shown no new fault. */
   faultsAgeMs?: number;
   /** In seconds, from SBD's disks and settings. */

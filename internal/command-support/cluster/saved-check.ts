@@ -40,7 +40,12 @@ export function hasRecentAnswers(saved: Saved | null): saved is Saved {
   return saved !== null && ageOf(saved.askedMs) < ANSWERS_MS;
 }
 
+function hasLinkReturned({ lackedLink = false }: Saved, { ring }: Facts): boolean {
+  return lackedLink && ring !== null && brokenLinks(ring).length === 0;
+}
+
 function describes(saved: Saved, facts: Facts): boolean {
+  if (hasLinkReturned(saved, facts)) return false;
   const { keys } = keysOf(facts);
   return saved.keys.nodes === keys.nodes && saved.keys.placement === keys.placement;
 }
@@ -49,7 +54,6 @@ function describes(saved: Saved, facts: Facts): boolean {
 export function isCurrent(saved: Saved | null, facts: Facts): boolean {
   if (!hasRecentAnswers(saved) || !describes(saved, facts)) return false;
   if ((saved.cibVersion ?? facts.cibVersion) !== facts.cibVersion) return false;
-  if (saved.lackedLink && brokenLinks(facts.ring).length === 0) return false;
   const pauseMs = Math.max(REPAIR.leastMs, REPAIR.shareOfAge * (saved.faultsAgeMs ?? 0));
   return (
     ageOf(saved.endedMs) < pauseMs || counting(faultsIn(saved.findings.lasting), facts).length === 0
@@ -104,6 +108,7 @@ function unaffected(findings: Finding[], saved: Saved, facts: Facts): Finding[] 
     if (resources.length > 0 && !resources.some((id) => ids.has(id))) return false;
     // What the loss of one node would do depends on all the others, and on where everything runs.
     if (trait === "one-failure") return changed.length === 0 && severity !== "critical";
-    return trait !== "incomplete" || !nodes.some((node) => changed.includes(node));
+    if (trait !== "incomplete") return true;
+    return !hasLinkReturned(saved, facts) && !nodes.some((node) => changed.includes(node));
   });
 }

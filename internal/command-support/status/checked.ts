@@ -19,8 +19,8 @@ const RUNNING_FILE = `${Paths.runFolder}/check.pid`;
 
 /** How long a command waits for a check that has been that quick before. It waits longer if it has no verdict. */
 const WAIT_MS = { withVerdict: 1_500, withoutVerdict: 8_000 };
-/** After a check that took longer, the next one waits some times as long as that took. */
-const SLOW = { aboveMs: WAIT_MS.withoutVerdict, restFactor: 3, longestRestMs: 120_000 };
+/** After a check that has needed more processor time, the next one waits some times as long. */
+const SLOW = { aboveMs: 2_000, restFactor: 3, longestRestMs: 120_000 };
 /** The engine ignores a request while it serves an earlier one, so requests are repeated, at growing intervals. */
 const ASK_MS = { first: 500, longest: 60_000 };
 const POLL_MS = 50;
@@ -74,8 +74,9 @@ function isDue(overview: Overview): boolean {
   if (overview.engine !== "running") return false;
   if (overview.findings.some(({ kind }) => UNSETTLED.test(kind))) return false;
   const saved = readSaved();
-  const { tookMs = 0, endedMs = 0 } = saved ?? {};
-  const restMs = tookMs > SLOW.aboveMs ? Math.min(SLOW.restFactor * tookMs, SLOW.longestRestMs) : 0;
+  const { workedMs = 0, endedMs = 0 } = saved ?? {};
+  const restMs =
+    workedMs > SLOW.aboveMs ? Math.min(SLOW.restFactor * workedMs, SLOW.longestRestMs) : 0;
   return ageOf(endedMs) >= restMs && !isCurrent(saved, overview);
 }
 
