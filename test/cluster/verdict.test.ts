@@ -80,7 +80,7 @@ test(
         "pcs resource update first port=3; crm_resource --wait; : >$MUSTER_ROOT/../validations",
       );
       await allChecked();
-      expect(readFileSync(validations, "utf8")).toBe("3\n3\n");
+      expect(readFileSync(validations, "utf8")).toBe("3\n3\n3\n");
 
       // What a check by hand finds, all nodes report. Its repair is noticed without a command.
       writeFileSync(join(cluster.root("node3"), "broken"), "");
