@@ -7,9 +7,11 @@ import { Downtime } from "./timeline.tsx";
 const MOST_INCIDENTS = 3;
 const MOST_ABSENCES = 3;
 
-/** The incidents of the last 24 hours; nothing if there was none. */
+/** The incidents of the last 24 hours. If there was none, their place is kept, so that the first one does not take the focus from what follows. */
 export const Recent: FC<Pick<Overview, "recent">> = ({ recent = [] }) =>
-  recent.length === 0 ? null : (
+  recent.length === 0 ? (
+    <div hidden />
+  ) : (
     <Card title={t("Last 24 hours")}>
       <ol class="list">
         {recent.slice(0, MOST_INCIDENTS).map(({ atMs, cause, absences, messages }) => (
