@@ -55,6 +55,7 @@ cat >"$W/ACCEPTED" <<'END'
 0.1.0>0.2.0	^muster incident replay \S+ \| grep -qE	A BREAK that later releases rely on: the text has another layout
 0.3.0>0.4.0	^pcs resource explain (app|spare)$	advice says what it would move, and deletes no designed constraint
 0.4.0>0.5.0	^pcs .*resource explain (app|spare|db --node node2)$	advice designs no constraint, and names the plain steps beside another obstacle
+0.4.0>0.5.0	^crm_resource --list-agents ocf:muster$	the list has one more agent, postgresql
 END
 
 # ask AGE KIND: runs each line of standard input, and keeps its answer. KIND begins the answers' names.
