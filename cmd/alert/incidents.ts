@@ -2,7 +2,7 @@
 import { bestAccount, type Unheard, unheardIn } from "../../internal/alert/mod.ts";
 import { say } from "../../internal/messages/mod.ts";
 import type { Look } from "../../internal/node/mod.ts";
-import { Overview } from "../../internal/status/mod.ts";
+import { isOnline, Overview } from "../../internal/status/mod.ts";
 import { type Incident, lastRunOf, withSentences } from "../../internal/timeline/mod.ts";
 
 /** The whole look has 30 s. */
@@ -53,7 +53,7 @@ async function accounts(
   const { askNode } = await import("../../internal/command-support/peers/mod.ts");
   const { lastIncidents } = await records();
   const answers = new Map<string, Incident[]>();
-  const up = nodes.filter(({ state }) => !["offline", "unclean", "joining"].includes(state));
+  const up = nodes.filter(isOnline);
   await Promise.all(
     unheard.map(async (node) => {
       if (node === seenFrom) answers.set(node, await lastIncidents(node, 0));

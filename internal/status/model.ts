@@ -40,6 +40,11 @@ export const NodeState = z
   .meta({ id: "Node" });
 export type NodeState = z.infer<typeof NodeState>;
 
+/** Also in standby or maintenance, and while it leaves. */
+export function isOnline({ state }: NodeState): boolean {
+  return !["offline", "unclean", "joining"].includes(state);
+}
+
 const ACTIVE_STATES = [
   "started",
   "promoted",

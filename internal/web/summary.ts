@@ -2,6 +2,7 @@
 import {
   type Finding,
   type Instance,
+  isOnline,
   messagesOf,
   type NodeState,
   type Overview,
@@ -69,7 +70,7 @@ export function headline(overview: Overview): string {
 /** How many of the enabled resources are in service, and how many of the nodes online. */
 export function tallies(overview: Overview): Record<"resources" | "nodes", [number, number]> {
   const nodes = machines(overview);
-  const online = nodes.filter(({ state }) => !["offline", "unclean", "joining"].includes(state));
+  const online = nodes.filter(isOnline);
   const wanted = overview.resources.filter(({ disabled }) => !disabled);
   return {
     resources: [wanted.filter(({ serving }) => serving).length, wanted.length],

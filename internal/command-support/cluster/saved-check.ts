@@ -1,7 +1,13 @@
 /** What the last result of `muster check` still says about the cluster as it is now. */
 import { md5 } from "../../base/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
-import { brokenLinks, type Facts, type Finding, finding, judge } from "../../status/mod.ts";
+import {
+  acknowledgementOf,
+  brokenLinks,
+  type Facts,
+  type Finding,
+  finding,
+} from "../../status/mod.ts";
 import { readSaved, type Saved } from "./check-file.ts";
 
 /** What agents and fence devices have said counts for this long. */
@@ -73,9 +79,7 @@ export function faultsAge(saved: Saved | null, findings: Finding[]): number {
 
 /** Without those that are acknowledged. */
 function counting(findings: Finding[], facts: Facts): Finding[] {
-  return judge(facts, findings).findings.filter(({ id }) =>
-    findings.some((each) => each.id === id),
-  );
+  return findings.filter((each) => acknowledgementOf(each, facts) === null);
 }
 
 /**
