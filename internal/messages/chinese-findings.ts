@@ -334,6 +334,7 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "own-turn.text": "{subject} 因滚动重启而暂时不在集群中",
   "rolling.next": "在该节点的这一轮结束之前，请勿改动它。",
   "rolling.text": "滚动重启正在进行，当前轮到 {subject}",
+  "rolling.wait": "请等待滚动重启让 {subject} 恢复运行。",
   "sbd-differs.effect": "节点可能收不到毒丸消息，在仍运行时被当作已隔离。",
   "sbd-differs.next": "请在所有节点的 SBD_DEVICE 中设置相同的磁盘。",
   "sbd-differs.text": "{odd} 上的 SBD_DEVICE 与 {usual} 上的不一致",

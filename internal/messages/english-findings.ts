@@ -413,6 +413,7 @@ export const ENGLISH_FINDINGS = {
   "own-turn.text": "{subject} is out of the cluster for a rolling restart",
   "rolling.next": "Leave that node alone until its turn is over.",
   "rolling.text": "A rolling restart is under way, and it is the turn of {subject}",
+  "rolling.wait": "Wait until the rolling restart has brought {subject} back.",
   "sbd-differs.effect": "A node can miss its poison pill, and count as fenced while it runs.",
   "sbd-differs.next": "Give SBD_DEVICE the same disks on all nodes.",
   "sbd-differs.text": "SBD_DEVICE on {odd} is not the same as on {usual}",

@@ -1,9 +1,9 @@
 import { ownerOf } from "../cib/mod.ts";
-import { say } from "../messages/mod.ts";
+import { english, say } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { diskStateText } from "../sbd/mod.ts";
 import { acknowledgementOf } from "./acknowledged.ts";
-import { finding, gravestFirst } from "./finding.ts";
+import { finding, findingId, gravestFirst, messagesOf } from "./finding.ts";
 import { byCause } from "./held-down.ts";
 import { addressesCutOff } from "./link-addresses.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
@@ -21,12 +21,27 @@ export function judge(facts: Facts, checked: readonly Finding[] = []): Overview 
   );
   const counting = (all: Finding[]): Finding[] =>
     gravestFirst(all).filter((each) => acknowledgementOf(each, facts) === null);
-  const findings = counting([...current, ...checked]);
+  const findings = adviseToWait(counting([...current, ...checked]));
   const assessment = assess(facts, findings);
   // This older field has no value for "unknown", and must not say "ok" instead.
   const verdict =
     gradeOf(findings) === "ok" && assessment.overall === "unknown" ? "warning" : gradeOf(findings);
   return { ...facts, health: gradeOf(counting(current)), verdict, assessment, findings };
+}
+
+/** A rolling restart brings its node back by itself, and nobody should do that while it is half patched. */
+function adviseToWait(findings: Finding[]): Finding[] {
+  const rolling = findings.find(({ kind }) => kind === "rolling");
+  if (rolling === undefined) return findings;
+  const next = say("rolling.wait", { subject: rolling.subject });
+  return findings.map((each) => {
+    const isOfTurn =
+      each.id === findingId("offline", rolling.subject) ||
+      (each.trait === "one-failure" && each.severity === "warning");
+    if (!isOfTurn) return each;
+    const messages = { ...messagesOf(each), next };
+    return { ...each, messages, next: english(next), command: [], fix: rolling.fix };
+  });
 }
 
 function* ofWatchdogs({ fencing, ring }: Facts): Generator<Finding> {

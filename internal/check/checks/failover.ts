@@ -35,7 +35,6 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
         (id) => !belongsTo(cluster, id, subject) && !needsUnmanaged(cluster, id),
       );
       if (lost.length === 0 || cluster.working.config.maintenanceMode) return;
-      const isComplete = cluster.members.every(({ available }) => available);
       const lostTops = cluster.services
         .filter(({ id }) => lost.includes(id))
         .map(({ resource }) => resource.top().id);
@@ -55,8 +54,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
         subject,
         nodes: [subject],
         resources: lost,
-        // What is missing has a finding of its own, and is often planned.
-        severity: isComplete && cluster.members.length > 1 ? "critical" : "warning",
+        severity: severityOfLoss(cluster),
         text: say("no-failover.text", { subject, lost: nameList(lost) }),
         detail: joined("sentences", warnings.map(warningMessage)),
         effect: say("no-failover.until-back", { subject }),
@@ -99,17 +97,25 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     basis: "computed",
     severity: "critical",
     trait: "one-failure",
-    *find({ failure: { kind, subject, lost } }) {
+    *find({ cluster, failure: { kind, subject, lost } }) {
       if ((kind !== "fence-device" && kind !== "arbitrator") || lost.length === 0) return;
       const values = { subject, lost: nameList(lost) };
+      const lacksVotes = kind === "arbitrator" && cluster.members.some(({ online }) => !online);
       yield {
         subject: subject || kind,
         resources: lost,
+        severity: severityOfLoss(cluster),
+        ...(lacksVotes && { next: say("no-failover.bring-back") }),
         text: say(`single-point-of-failure.${kind === "arbitrator" ? kind : "text"}`, values),
       };
     },
   },
 ];
+
+/** A node that is out of service has a finding of its own, and its absence is often planned. */
+function severityOfLoss({ members }: Cluster): "critical" | "warning" {
+  return members.length > 1 && members.every(({ available }) => available) ? "critical" : "warning";
+}
 
 /** Why the first of the lost services would stay down, and what would let it start. */
 function explained(

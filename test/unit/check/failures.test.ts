@@ -1,8 +1,15 @@
 /** The outcome and outage of single failures, what a node is asked to look at, and what a change creates. */
 import { expect, test } from "bun:test";
-import { clusterOf, newFindings, planFor, startedCluster } from "../../../internal/check/mod.ts";
-import { timersOf } from "../../../internal/forecast/mod.ts";
+import {
+  checkFailures,
+  clusterOf,
+  newFindings,
+  planFor,
+  startedCluster,
+} from "../../../internal/check/mod.ts";
+import { ClusterCopy, suppose, timersOf } from "../../../internal/forecast/mod.ts";
 import { whatIf } from "../../../internal/pcs/mod.ts";
+import { judge } from "../../../internal/status/mod.ts";
 import { meta, promotableService, service, TIME } from "../../harness/paper-cluster.ts";
 import { ban, type Case, inputOf, inspected } from "./cases.ts";
 
@@ -188,3 +195,36 @@ test.each<[string, Case, Case, string[]]>([
   });
   expect(findings.map(({ id }) => id)).toEqual(ids);
 });
+
+function pairWithoutNode2(kind: "node-stops" | "standby") {
+  const input = inputOf({ nodes: 2, conf: (text) => text.replace("two_node: 1", DEVICE) });
+  const copy = new ClusterCopy(input.cib, TIME);
+  suppose(copy, { kind, node: "node2" });
+  copy.settle();
+  copy.cib.set("have-quorum", "1");
+  const cluster = clusterOf({ ...input, cib: copy.cib });
+  return { facts: cluster.state, checked: checkFailures(cluster).findings };
+}
+
+test("a pair whose other node is stopped needs its arbitrator, and that is not critical", () => {
+  const { checked } = pairWithoutNode2("node-stops");
+  expect(checked.map(({ severity, id, next }) => `${severity} ${id}: ${next}`)).toContain(
+    "warning single-point-of-failure:arbitrator: Bring the missing nodes back.",
+  );
+  expect(checked.filter(({ severity }) => severity === "critical")).toEqual([]);
+});
+
+test.each(["node-stops", "standby"] as const)(
+  "no finding advises to bring back a node during its turn of a rolling restart: %s",
+  (kind) => {
+    const { facts, checked } = pairWithoutNode2(kind);
+    const advice = (stopped: boolean) =>
+      judge({ ...facts, rolling: { node: "node2", stopped, reason: "" } }, checked)
+        .findings.filter(({ severity }) => severity !== "notice")
+        .map(({ next, fix }) => `${next} ${fix}`);
+    expect(new Set(advice(false))).toEqual(
+      new Set(["Wait until the rolling restart has brought node2 back. muster rolling status"]),
+    );
+    expect(advice(true).join()).toMatch(/pcs (cluster start|node unstandby) node2/);
+  },
+);
