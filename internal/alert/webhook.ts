@@ -12,14 +12,18 @@ interface Format {
 
 const LONGEST_REFUSAL = 200;
 
-/** At most so many bytes. A backtick would end a code block, and `<` begins a mention or a link. */
+/**
+ * A text of more bytes loses its middle, because its end says what is wrong now.
+ * A backtick would end a code block, and `<` begins a mention or a link.
+ */
 function inertText(report: Report, bytes: number = Infinity): string {
   const text = `${subjectOf(report)}\n\n${bodyOf(report)}`
     .replaceAll("`", "'")
     .replaceAll("<", "‹");
-  if (bytes === Infinity) return text;
-  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(bytes));
-  return read < text.length ? `${text.slice(0, read)}…` : text;
+  const all = Buffer.from(text);
+  if (all.length <= bytes) return text;
+  const halves = [all.subarray(0, bytes / 2), all.subarray(-bytes / 2)];
+  return halves.map((half) => half.toString().replaceAll("\uFFFD", "")).join("…\n…");
 }
 
 /** Chat systems apply no markup inside it. */

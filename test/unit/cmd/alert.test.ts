@@ -129,6 +129,9 @@ test.each([
   expect([sent.ok, body.subject, text.isWellFormed()]).toEqual([true, undefined, true]);
   expect(text).toMatch(/^(```\n)?\[shop\] [^`<]*(```)?$/);
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(bytes);
+  // A card has an element for each line, and this is the first.
+  if (!field.startsWith("attachments")) expect(text).toContain("Sent by");
+  expect(text).not.toContain("\uFFFD");
 });
 
 test.each([
