@@ -11,6 +11,7 @@ import {
   listAgents,
   listProviders,
   makeAgentFolders,
+  withInputPipe,
 } from "../../internal/host/agents/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { runUnit } from "./unit.ts";
@@ -77,19 +78,15 @@ function runProgram(
   // A fence agent reads its input only when it has no arguments.
   const byInput = isFence && word !== "metadata";
   const words = byInput ? [] : [...(isFence ? ["-o"] : []), word];
-  const child = Bun.spawn([...found.argv, ...words], {
-    env,
-    stdin: isFence ? fenceInput(word, pairs) : "inherit",
-    stdout: "inherit",
-    stderr: "inherit",
-  });
-  return child.exited;
+  const start = (stdin: number | "inherit"): Bun.Subprocess =>
+    Bun.spawn([...found.argv, ...words], { env, stdin, stdout: "inherit", stderr: "inherit" });
+  return (isFence ? withInputPipe(fenceInput(word, pairs), start) : start("inherit")).exited;
 }
 
 /** As in the cluster, a device's own `action` must not turn a status into a reboot. */
-function fenceInput(action: string, pairs: string[]): Blob {
+function fenceInput(action: string, pairs: string[]): string {
   const parameters = pairs.filter((pair) => !/^(action|option)=/.test(pair));
-  return new Blob([`action=${action}`, ...parameters].map((line) => `${line}\n`));
+  return [`action=${action}`, ...parameters].map((line) => `${line}\n`).join("");
 }
 
 function list(of: string | undefined): number {
