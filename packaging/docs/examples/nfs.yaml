@@ -26,7 +26,7 @@ resources:
         parameters: {device: /dev/drbd0, directory: /srv/drbd, fstype: ext4}
       nfs-server:
         agent: ocf:heartbeat:nfsserver
-        # The clients' locks move with the data.
+        # The clients' locks move with the data. Delete nfs_server_scope if resource-agents is older than 4.10.
         parameters: {nfs_shared_infodir: /srv/drbd/info, nfs_server_scope: file-server}
       nfs-export:
         agent: ocf:heartbeat:exportfs
