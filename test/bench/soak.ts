@@ -1,7 +1,7 @@
 /**
  * Do the daemons grow? A sandbox pair with an arbitrator, SBD and 20 resources goes through rounds of
  * changes, failures and queries, while a page is open. Exits with 1 if a daemon grows or ends.
- * Usage: bun test/bench/soak.ts [MINUTES]
+ * Usage: bun test/bench/soak.ts [ROUNDS]
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,10 +10,10 @@ import { Cluster } from "../harness/cluster.ts";
 import { distFolder } from "../harness/debian-root.ts";
 import { median } from "./median.ts";
 
-const MINUTES = Number(process.argv[2] ?? 60);
+const ROUNDS = Number(process.argv[2] ?? 600);
 const RESOURCES = 20;
-const ROUND_MS = 10_000;
-const SAMPLE_MS = 5_000;
+/** A line of progress gives the medians over this many rounds. */
+const PROGRESS_ROUNDS = 100;
 /** Memory rises and falls with garbage collection, so each figure is the median over this part of the run. */
 const WINDOW = 1 / 6;
 const MOST_GROWTH = 0.1;
@@ -131,14 +131,15 @@ const watched = [...daemons(watcher.pid)].map(([name, pid]) => ({
 }));
 for (let at = 0; at < RESOURCES; at++)
   await run("node1", `pcs resource create r${at} ocf:pacemaker:Dummy op monitor interval=30s`);
-setInterval(() => {
+console.log(`round, minute, and MB of ${watched.map(({ name }) => name).join(", ")}`);
+for (let number = 1; number <= ROUNDS; number++) {
+  await Promise.all([round(number), loadPage()]);
   for (const { pid, samples } of watched) samples.push(privateMegabytes(pid));
-}, SAMPLE_MS);
-const endMs = performance.now() + MINUTES * 60_000;
-let rounds = 0;
-while (performance.now() < endMs)
-  await Promise.all([round(++rounds), loadPage(), Bun.sleep(ROUND_MS)]);
-console.log(`${rounds} rounds in ${MINUTES} minutes\n`);
+  if (number % PROGRESS_ROUNDS > 0) continue;
+  const sizes = watched.map(({ samples }) => median(samples.slice(-PROGRESS_ROUNDS)).toFixed(1));
+  console.log(number, (performance.now() / 60_000).toFixed(1), sizes.join(" "));
+}
+console.log();
 console.log("| daemon | at half time | at the end | peak | growth |\n|---|---|---|---|---|");
 for (const { name, samples } of watched) report(name, samples);
 for (const problem of problems) console.log(`FAILED: ${problem}`);

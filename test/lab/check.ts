@@ -71,6 +71,7 @@ async function mistakes({ nodes }: Cluster): Promise<string> {
   }
   await rest("node1");
   noFindings("afterwards");
+  ensure(counts.at(-1) === chosen.length, `only ${counts.at(-1)} of ${chosen.length} were found`);
   return `${counts.join(", then ")} of ${chosen.length}`;
 }
 

@@ -27,6 +27,8 @@ on() { "$lab" exec "$1" "$2"; }
 cc -O2 "$here/cpg-order.c" -o "$work/cpg-order" -ldl
 "$root/node_modules/.bin/bun" build --compile "$here/ring-order.ts" --outfile "$work/ring-order" >/dev/null
 head -c 256 /dev/urandom >"$work/authkey"
+# The lab would install this package over the originals.
+unset LAB_DEB
 "$lab" up reference 3
 for node in node1 node2 node3; do
   "$lab" put $node "$muster" /usr/local/bin/muster

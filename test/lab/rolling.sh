@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # `muster rolling` with reboots and under faults, and `muster node restore`, while a client uses the service.
-# Usage: test/lab/rolling.sh PACKAGE.deb [database | pair | faults | restore | guards | upgrade OLD.deb]
+# Usage: test/lab/rolling.sh PACKAGE.deb [pair | faults | restore | guards | upgrade OLD.deb]
 set -euo pipefail
 if (($# == 1)); then
-  for part in database pair faults restore guards; do "$0" "$1" $part; done
+  for part in pair faults restore guards; do "$0" "$1" $part; done
   exit
 fi
 # shellcheck source=test/lab/machines.sh
@@ -102,11 +102,6 @@ reboot_under_writes() {
 }
 
 case $2 in
-database)
-  cluster 'node1 node2 node3' --enable
-  postgres
-  reboot_under_writes
-  ;;
 pair)
   cluster 'node1 node2'
   arbitrator

@@ -116,7 +116,6 @@ async function stopEach(): Promise<void> {
 
 /** The pair goes from disks to watchdogs alone, and then to no SBD at all. */
 async function withoutDisks(cluster: Cluster): Promise<string> {
-  if (cluster.stack === "reference") return "SKIPPED: only muster's pcs is tried";
   await useDisks(cluster, disksInUse || 1);
   await whole();
   must("node1", "pcs stonith delete fence");
@@ -148,8 +147,7 @@ function besideOriginal(name: string, run: (cluster: Cluster) => Promise<string>
   return {
     name,
     run: (cluster) => {
-      if (cluster.stack !== "reference" || DEB === undefined)
-        return "SKIPPED: needs reference and MUSTER_DEB";
+      if (DEB === undefined) return "SKIPPED: MUSTER_DEB names no package";
       for (const node of NODES) lab("put", node, DEB, "/root/muster.deb");
       must("node1", `dpkg-deb -x /root/muster.deb /opt/ours && cp /usr/sbin/sbd ${ORIGINAL_SBD}`);
       return run(cluster);
@@ -225,8 +223,7 @@ async function takeOver(cluster: Cluster): Promise<string> {
 }
 
 /** After the faults with one disk, the records tell both kinds of reset. */
-async function incident({ stack }: Cluster): Promise<string> {
-  if (stack === "reference") return "SKIPPED: the original has no such command";
+async function incident(): Promise<string> {
   await whole();
   must("node2", "systemctl start pcsd");
   const report = must(
@@ -240,7 +237,6 @@ async function incident({ stack }: Cluster): Promise<string> {
 
 /** A node without its disk needs its peer, so pcs does not stop that. */
 async function stopRefused(cluster: Cluster): Promise<string> {
-  if (cluster.stack === "reference") return "SKIPPED: the original's pcs does not check this";
   const strike = async (): Promise<void> => {
     setDisks("node2", 1, "fails");
     const isKnown = (): boolean =>
@@ -254,7 +250,6 @@ async function stopRefused(cluster: Cluster): Promise<string> {
 
 /** The fence device as a CIB from SUSE has it, in the place of fence_sbd. */
 async function susePlugin(cluster: Cluster): Promise<string> {
-  if (cluster.stack === "reference") return "SKIPPED: Debian's Pacemaker has no such plugin";
   await useDisks(cluster, disksInUse || 1);
   const device = '<primitive id="stonith-sbd" class="stonith" type="external/sbd"/>';
   must("node1", `cibadmin -C -o resources -X '${device}' && pcs stonith disable fence`);
@@ -265,17 +260,18 @@ async function susePlugin(cluster: Cluster): Promise<string> {
 
 withPackages("fence-agents-sbd");
 if (process.env["LAB_SETUP"] !== undefined) appendFileSync(process.env["LAB_SETUP"], PCSD_LATER);
+const only = (stack: string, ...checks: Check[]): Check[] =>
+  (process.argv[2] ?? "local") === stack ? checks : [];
 await runChecks({ nodes: NODES.length, bare: true, prepare }, [
   fault("pill", 1, "node2", fence),
   fault("disk-lost", 1, null, () => setDisks("node2", 1, "fails")),
   fault("disk-slow", 1, null, () => setDisks("node2", 1, 0.9)),
   fault("cut", 1, "node2", cut),
   fault("disk-lost-and-cut", 1, "node2", afterLoss(1, "hangs", cut)),
-  { name: "incident", run: incident },
-  { name: "stop-refused", run: stopRefused },
+  ...only("local", { name: "incident", run: incident }, { name: "stop-refused", run: stopRefused }),
   fault("orderly-stops", 1, null, stopEach),
   fault("watcher-crashes", 1, null, () => must("node2", "kill -KILL $(cat /run/sbd.pid)")),
-  besideOriginal("our-disk", ourDisk),
+  ...only("reference", besideOriginal("our-disk", ourDisk)),
   fault("pill", 3, "node2", fence),
   fault("one-lost", 3, null, () => setDisks("node2", 1, "fails")),
   fault("one-hangs-and-pill", 3, "node2", () => {
@@ -285,9 +281,12 @@ await runChecks({ nodes: NODES.length, bare: true, prepare }, [
   fault("two-lost", 3, null, () => setDisks("node2", 2, "fails")),
   fault("two-lost-and-cut", 3, "node2", afterLoss(2, "fails", cut)),
   fault("all-lost-and-pill", 3, "node2", afterLoss(3, "fails", fence)),
-  { name: "external-sbd", run: susePlugin },
-  { name: "without-disks", run: withoutDisks },
-  { ...besideOriginal("take-over", takeOver), spoils: true },
+  ...only(
+    "local",
+    { name: "external-sbd", run: susePlugin },
+    { name: "without-disks", run: withoutDisks },
+  ),
+  ...only("reference", { ...besideOriginal("take-over", takeOver), spoils: true }),
 ]);
 // The hardware ends with this process.
 process.exit();

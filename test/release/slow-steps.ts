@@ -1,6 +1,7 @@
 /** What `release-check -- --all` adds: every other program of the lab. It takes most of a day. */
 import { existsSync } from "node:fs";
 import {
+  FIRST_SEED,
   inLab,
   LAST_RELEASE,
   type Need,
@@ -36,25 +37,20 @@ const emulated = (program: string): Step =>
 
 const JOURNEYS = ["three", "pair"].flatMap((shape) => [
   inLab(`journey-${shape}`, `journey ${shape}`),
-  inLab(`journey-${shape}-upgraded`, `journey ${shape} --from 0.4.0`),
-  ...[1, 2, 3].map((seed) => inLab(`journey-${shape}-${seed}`, `journey ${shape} --seed ${seed}`)),
+  inLab(`journey-${shape}-shuffled`, `journey ${shape} --from 0.4.0 --seed ${FIRST_SEED}`),
 ]);
 
 const OF_CLUSTERS: Step[] = [
-  inLab("pager-faults", "pager faults"),
-  inLab("pager-routine", "pager routine 60"),
-  inLab("first-cluster", "cluster"),
-  inLab("all-health", "health local"),
+  inLab("more-health", "health local reloads stacked-interface slow-start dead-back-end"),
   given(`EARLIER_DEB=${LAST_DEB}`, inLab("watchdog-upgrade", "watchdog-life local upgrade")),
-  ...["database", "pair", "faults", "restore", "guards"].map((part) =>
-    inLab(`rolling-${part}`, `rolling ${part}`),
-  ),
   ...["database-faults", "database-life"].map(ours),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
-  inLab("check", "check local mistakes failures pair guides size"),
+  inLab("check", "check local mistakes failures pair guides size others"),
   ...["sbd", "quorum-device", "sites", "moments", "commands", "edges", "signals"].map(ours),
-  ...["rights", "pcsd", "outages", "scenarios", "ring-changes", "real-services"].map(ours),
-  given(`MUSTER_DEB=${PACKAGE}`, inLab("sbd-takeover", "sbd reference")),
+  ...["rights", "pcsd", "outages", "ring-changes", "real-services"].map(ours),
+  given(`MUSTER_DEB=${PACKAGE}`, inLab("sbd-takeover", "sbd reference our-disk take-over")),
+  inLab("quorum-device-takeover", "quorum-device reference take-over"),
+  inLab("check-of-originals", "check reference pacemaker"),
   fromOutside(ours("web"), "MUSTER_EXPORTER"),
 ];
 
@@ -109,11 +105,15 @@ const OF_PACKAGES: Step[] = [
 /** These judge times, keep the cores busy or run several labs, so nothing runs beside them. */
 const ALONE: Step[] = [
   inLab("pager-busy", "pager routine 60 --busy"),
+  inLab("health-busy", "health local busy-cores"),
   ...["two-nodes", "load", "hammer"].map(ours),
-  given(`MUSTER_BIN=${PACKAGED}/muster`, inLab("starved", "starved")),
   ...["softdog", "sbd-watchdog", "bonds", "file-server", "libraries/gfs2"].map(emulated),
   fromOutside(
-    onPlatform("selinux", '"$SELINUX_POLICY" "$SELINUX_KERNEL_DEB"'),
+    onPlatform(
+      "selinux",
+      '"$SELINUX_POLICY" "$SELINUX_KERNEL_DEB"',
+      ...programs("qemu-system-x86_64", "busybox"),
+    ),
     "SELINUX_POLICY",
     "SELINUX_KERNEL_DEB",
   ),

@@ -34,7 +34,7 @@ const libraries = (...names: string[]): Need[] =>
   );
 
 /** Each commit has seeds of its own, and a step that is repeated meets the same ones. */
-const FIRST_SEED = "$((16#$(git rev-parse HEAD | cut -c1-7)))";
+export const FIRST_SEED = "$((16#$(git rev-parse HEAD | cut -c1-7)))";
 
 /** The folder dist of a release, which is built at its first use. */
 const released = (version: string): string =>
@@ -106,8 +106,8 @@ const ON_THE_HOST: Step[] = [
   },
 ];
 
-/** In a shorter run the daemons are still warming up, which cannot be told from a leak. It mostly waits. */
-const SOAK: Step = { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts 60` };
+/** In a shorter run the daemons are still warming up, which cannot be told from a leak. */
+const SOAK: Step = { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts 360` };
 
 /** Their results do not depend on time, so they give way to the others. */
 const COMPUTED: Step[] = [
