@@ -274,11 +274,12 @@ function updated(
       (problem.key === INCIDENT && hasTrouble(overview)) ||
       found?.kind === "under-way";
     if (level === problem.level || (level < problem.level && isUnknown)) return problem;
-    // After so long, its return is no flapping.
-    if (problem.level === NONE && lasts(problem, FLAPPING_MS, nowMs))
+    // After so long, neither its return nor its end is flapping.
+    const wasSteady = lasts(problem, FLAPPING_MS, nowMs);
+    if (problem.level === NONE && wasSteady)
       return { ...problem, ...blank(nowMs), checked: problem.checked, level };
-    const returns =
-      problem.returns === null ? null : problem.returns + Number(problem.level === NONE);
+    const earlier = wasSteady ? 0 : (problem.returns ?? 0);
+    const returns = problem.returns === null ? null : earlier + Number(problem.level === NONE);
     return { ...problem, level, sinceMs: nowMs, accepted: false, workMs: undefined, returns };
   });
   // Many findings about the configuration must not leave a fault without room.

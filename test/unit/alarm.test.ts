@@ -80,6 +80,16 @@ test("a flapping link is summed up", () => {
   expect([...messages, ...see(900, [])]).toEqual(["link-down", "over 0", "link-down", "over 9"]);
 });
 
+test("a node that stays away soon after an incident is not flapping, so its return is told at once", () => {
+  const see = watcher();
+  see(60, [OFFLINE], { incident: "node2 was lost" });
+  expect([see(60, []), see(660, [OFFLINE]), see(60, [])]).toEqual([
+    ["over 0"],
+    ["offline"],
+    ["over 0"],
+  ]);
+});
+
 test("ordered work is silent, unless a service stays down", () => {
   const see = watcher();
   expect(see(300, [OFFLINE, DOWN, UNCHECKED], { ordered: true }, true)).toEqual([]);
