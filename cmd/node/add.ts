@@ -72,9 +72,10 @@ export async function add(words: string[]): Promise<number> {
   const found = await surveyNewcomers(env.nodes, asked, password, members.self);
   if (found.problems.length > 0) return refuse("node add", found.problems);
   const setup = setupSteps(members, found.wishes);
+  // A node that has joined is checked at once, so it is enabled before its start.
   const start = [
-    startStep(name),
     ...((await env.service("pacemaker")).enabled ? [{ words: ["cluster", "enable", name] }] : []),
+    startStep(name),
   ];
   const proof = provesWatchdogs
     ? `Before its start, ${name} is RESET by its watchdog, to prove that.`
