@@ -150,9 +150,11 @@ export const GROWTH: Step[] = [
       site.act("boot", node);
       site.setPower(node, true);
       site.prepare(node);
-      await site.type(
-        `pcs host auth ${node} -u hacluster -p lab; muster node restore ${node} --start`,
-      );
+      // The restore wants a character device, and the simulated watchdog is a file.
+      must(node, `mv ${WATCHDOG} /root; ln -s /dev/null ${WATCHDOG}`);
+      await site.type(`pcs host auth ${node} -u hacluster -p lab; muster node restore ${node}`);
+      must(node, `mv /root/watchdog ${WATCHDOG}`);
+      await site.type(`pcs cluster start ${node} --wait`);
     },
   },
 ];
