@@ -141,12 +141,12 @@ function explained(
   const isOfData = unpromoted.some(({ code }) =>
     ["promotion-banned", "no-promotion-score", "promotion-score"].includes(code),
   );
+  const places = services.find(({ id }) => id === withoutInstance(lost[0]!))?.possible ?? [];
+  const next = isOfData ? "no-failover.check-replication" : "no-failover.allow-elsewhere";
   return {
     detail,
     causes,
-    ...(isOfData
-      ? { next: say("no-failover.check-replication") }
-      : { next: say("no-failover.allow-elsewhere") }),
+    next: say(places.every(({ online }) => online) ? next : "no-failover.bring-back"),
     fix: shell`pcs resource explain ${lost[0]!}`,
   };
 }

@@ -208,10 +208,10 @@ function pairWithoutNode2(kind: "node-stops" | "standby") {
 
 test("a pair whose other node is stopped needs its arbitrator, and that is not critical", () => {
   const { checked } = pairWithoutNode2("node-stops");
-  expect(checked.map(({ severity, id, next }) => `${severity} ${id}: ${next}`)).toContain(
+  expect(checked.map(({ severity, id, next }) => `${severity} ${id}: ${next}`)).toEqual([
+    "warning no-failover:node1: Bring the missing nodes back.",
     "warning single-point-of-failure:arbitrator: Bring the missing nodes back.",
-  );
-  expect(checked.filter(({ severity }) => severity === "critical")).toEqual([]);
+  ]);
 });
 
 test.each(["node-stops", "standby"] as const)(
