@@ -40,7 +40,7 @@ export const NodeState = z
   .meta({ id: "Node" });
 export type NodeState = z.infer<typeof NodeState>;
 
-/** Also in standby or maintenance, and while it leaves. */
+/** A node in standby or maintenance counts as online, and so does one that is leaving. */
 export function isOnline({ state }: NodeState): boolean {
   return !["offline", "unclean", "joining"].includes(state);
 }
