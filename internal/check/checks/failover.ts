@@ -142,11 +142,11 @@ function explained(
     ["promotion-banned", "no-promotion-score", "promotion-score"].includes(code),
   );
   const places = services.find(({ id }) => id === withoutInstance(lost[0]!))?.possible ?? [];
-  const next = isOfData ? "no-failover.check-replication" : "no-failover.allow-elsewhere";
+  const allow = places.every(({ online }) => online) ? "allow-elsewhere" : "bring-back";
   return {
     detail,
     causes,
-    next: say(places.every(({ online }) => online) ? next : "no-failover.bring-back"),
+    next: say(`no-failover.${isOfData ? "check-replication" : allow}`),
     fix: shell`pcs resource explain ${lost[0]!}`,
   };
 }

@@ -228,3 +228,20 @@ test.each(["node-stops", "standby"] as const)(
     expect(advice(true).join()).toMatch(/pcs (cluster start|node unstandby) node2/);
   },
 );
+
+test("the absence of another node does not hide that the remaining replicas are stale", () => {
+  const resources = `<clone id="c">${meta("promotable=true")}${promotableService("web")}</clone>`;
+  // With its votes, node2 keeps the quorum alone, as the rest of a larger cluster would.
+  const conf = (text: string) => text.replace("nodeid: 2", "$&\nquorum_votes: 3");
+  const input = inputOf({ resources, conf });
+  input.cib.first("status")!.remove();
+  const copy = new ClusterCopy(startedCluster(input.cib, TIME), TIME);
+  suppose(copy, { kind: "node-stops", node: "node3" });
+  copy.settle();
+  for (const state of copy.cib.descendants("node_state"))
+    if (state.get("uname") === "node2") state.first("transient_attributes")?.remove();
+  const { findings } = checkFailures(clusterOf({ ...input, cib: copy.cib }));
+  expect(findings.find(({ subject }) => subject === "node1")?.next).toStartWith(
+    "Check the replication",
+  );
+});
