@@ -13,7 +13,7 @@ export const Limits = {
   xmlAttributes: 4096,
   /** Size of a backup of a cluster's configuration that is unpacked. */
   archiveBytes: 256 * 1024 * 1024,
-  /** Size of a file for `muster apply`. */
+  /** Size of corosync.conf, and of a file for `muster apply`. */
   configFileBytes: 16 * 1024 * 1024,
   /** Size of a file with a secret that `muster apply` reads. */
   secretFileBytes: 128 * 1024,

@@ -1,6 +1,6 @@
-import { readFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { hostname } from "node:os";
-import { err, ok, type Result, settingsText } from "../base/mod.ts";
+import { err, Limits, ok, type Result, settingsText } from "../base/mod.ts";
 import {
   addressNames,
   type ConfMeaningError,
@@ -50,6 +50,8 @@ function resolveNodes(tree: ConfSection): Promise<Resolved> {
 export async function readTree(path: string): Promise<Result<ConfSection, ConfigError>> {
   let text: string;
   try {
+    if ((await stat(path)).size > Limits.configFileBytes)
+      return plain(`Can't read file ${path}: it is larger than ${Limits.configFileBytes} bytes`);
     text = settingsText(await readFile(path));
   } catch (error) {
     const code = errnoOf(error);

@@ -1,6 +1,13 @@
 /** Bad input of every kind: a clear message, the original's exit code, no crash, nothing lost. */
 import { expect, test } from "bun:test";
-import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import type { Cluster } from "../harness/cluster.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
@@ -240,6 +247,8 @@ test("a broken corosync.conf: the ring says what is wrong and where, and does no
       expect(done.output.trim()).not.toBe("");
       expect(done.output).not.toContain("    at ");
     }
+    truncateSync(file, 1100 * 1024 * 1024);
+    expect(cluster.exec("node1", "corosync", "-t").output).toContain("it is larger than");
     writeFileSync(file, good);
     expect(cluster.exec("node1", "corosync", "-t").code).toBe(0);
   });
