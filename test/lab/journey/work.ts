@@ -41,19 +41,18 @@ export const INIT: Step = {
   },
 };
 
+/** The examples of 0.4.0 have no health check. */
+function writeExamples(hasCheck: boolean): string {
+  const check = (url: string): string => (hasCheck ? `check=${url}` : "");
+  return `muster example service unit=haproxy address=${VIP} ${check("http://localhost/")} >web.yaml
+    muster example service unit=shop address=${SHOP} ${check("http://localhost:8080/")} prefix=shop >shop.yaml`;
+}
+
 export const SERVICES: Step = {
   name: "services",
   outageS: 0,
   async run(site) {
-    const [web, shop] = [`unit=haproxy address=${VIP}`, `unit=shop address=${SHOP}`];
-    // The examples of 0.4.0 have neither a health check nor a prefix.
-    await site.type(
-      on("node1", "muster example --help").out.includes("prefix=")
-        ? `muster example service ${web} check=http://localhost/ >web.yaml
-          muster example service ${shop} check=http://localhost:8080/ prefix=shop >shop.yaml`
-        : `muster example service ${web} >web.yaml
-          muster example service ${shop} | sed 's/website/shop-&/; s/ address:/ shop-address:/' >shop.yaml`,
-    );
+    await site.type(writeExamples(on("node1", "muster example --help").out.includes("check=")));
     await site.type("muster apply web.yaml --yes --wait; muster apply shop.yaml --yes --wait");
     const sinceS = nowS();
     await site.type(`pcs alert create id=notify path=muster:incidents
@@ -88,8 +87,7 @@ export const UPGRADE: Step = {
     for (const node of site.machines.filter((each) => !site.members.includes(each)))
       await site.type("dpkg -i /lab/later.deb", node);
     await site.type(`pcs property set watchdog-lease=true
-      muster example service unit=haproxy address=${VIP} check=http://localhost/ >web.yaml
-      muster example service unit=shop address=${SHOP} check=http://localhost:8080/ prefix=shop >shop.yaml
+      ${writeExamples(true)}
       muster apply --prune web.yaml shop.yaml --yes --wait`);
   },
 };
