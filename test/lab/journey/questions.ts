@@ -30,7 +30,7 @@ export async function take(site: Site, step: Step): Promise<boolean> {
   const note = (error: Error): void => void wrong.push(error.message.slice(0, 1500));
   const seen = await step.run(site, harm).catch(note);
   const isWhole = await site.whole().then(() => true, note);
-  if (isWhole && clients.length > 0) await calm(site).catch(note);
+  if (isWhole && clients.length > 0) await calm(site, sinceS).catch(note);
   const outages = clients.map(([name, client]) => [name, client.longestOutage(sinceS)] as const);
   wrong.push(
     ...outages
@@ -60,12 +60,15 @@ export async function take(site: Site, step: Step): Promise<boolean> {
   return isWhole === true;
 }
 
-/** The clients have answers, so every member has to say that all is well. */
-function calm({ members, records }: Site): Promise<number> {
+/** The clients have answers, so every member has to say that all is well, and so has the step's last message. */
+async function calm({ members, records }: Site, stepS: number): Promise<void> {
   const sinceS = nowS();
   const isWell = (node: string): boolean =>
     records.since("answers", sinceS).findLast((each) => each.node === node)?.verdict === "ok";
-  return until("every node says that all is well", () => members.every(isWell), CALM_S, 1_000);
+  await until("every node says that all is well", () => members.every(isWell), CALM_S, 1_000);
+  const isResolved = (): boolean =>
+    (records.since("messages", stepS).at(-1)?.health ?? "ok") === "ok";
+  await until("the last message says that all is well", isResolved, CALM_S, 1_000);
 }
 
 function disagreements({ records, clients }: Site, { isPlanned }: Step, sinceS: number): string[] {
