@@ -46,7 +46,7 @@ export const Limits = {
    * refused.
    */
   patternSteps: 20_000,
-  /** Instances of one clone, or replicas of one bundle. More are refused. */
+  /** Instances of one clone, or replicas of one bundle. With more, none runs. */
   instances: 10_000,
   /** Standard output or error that is kept of one operation. The rest is read and dropped. */
   agentOutputBytes: 10 * 1024 * 1024,

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { Cluster, type Outcome } from "../harness/cluster.ts";
-import { firstMissing, follow, type Place, stepsOf } from "../harness/guide.ts";
+import { firstMissing, follow, type Place, shownFile, stepsOf } from "../harness/guide.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "muster-manual-"));
@@ -54,20 +54,23 @@ function runOn(node: string): void {
   must(sandbox, `pcs resource move web ${node}`);
 }
 
-/** Powers node2 off under the service, and waits for its fencing, which leaves it off. Node1 then knows how long it was silent. */
-async function loseNode2(): Promise<void> {
+/**
+ * Powers node3 off under the service, and waits for its fencing, which leaves it off. Node1 then knows how long it was silent.
+ * The timeline would fold a second loss of node2 into that of the sandbox guide.
+ */
+async function loseNode3(): Promise<void> {
   must(sandbox, "pcs stonith update fence pcmk_reboot_action=off");
-  runOn("node2");
+  runOn("node3");
   const fencings = (): number =>
-    must(sandbox, "pcs stonith history").split("of node2 successful").length;
+    must(sandbox, "pcs stonith history").split("of node3 successful").length;
   const before = fencings();
-  cluster.sandbox("kill", "node2");
-  await until("node2 is fenced", 60_000, () => fencings() > before);
+  cluster.sandbox("kill", "node3");
+  await until("node3 is fenced", 60_000, () => fencings() > before);
 }
 
-async function bringBackNode2(): Promise<void> {
+async function bringBackNode3(): Promise<void> {
   must(sandbox, "pcs stonith update fence pcmk_reboot_action=");
-  cluster.sandbox("boot", "node2");
+  cluster.sandbox("boot", "node3");
   await allOnline();
 }
 
@@ -89,6 +92,10 @@ test("the guides that run in a sandbox", async () => {
     sections: /^(Start a cluster|Break it)/,
     rules: {
       "muster sandbox up": { before() {}, add: `--net ${cluster.net}` },
+      "muster sandbox exec node1 -- muster apply": {
+        before: () => writeFileSync(join(scratch, "web.yaml"), shownFile("sandbox")),
+        add: "--yes",
+      },
       "muster sandbox exec node1 -- muster status": { codes: [0, 1] },
     },
   });
@@ -112,8 +119,8 @@ test("the guides that run in a sandbox", async () => {
       "incident",
       {
         rules: {
-          "muster incident timeline": { before: loseNode2 },
-          "muster incident changes": { before: bringBackNode2 },
+          "muster incident timeline": { before: loseNode3 },
+          "muster incident changes": { before: bringBackNode3 },
         },
       },
     ],

@@ -117,10 +117,17 @@ function mayRun(command: string, place: Place): boolean {
   return program === "muster" || program in commands || place.programs.includes(program);
 }
 
+const pageOf = (guide: string): string =>
+  readFileSync(join(import.meta.dir, `../../packaging/docs/${guide}.md`), "utf8");
+
+/** The first YAML file that a guide shows. */
+export const shownFile = (guide: string): string => /```yaml\n([^`]*)/.exec(pageOf(guide))![1]!;
+
 /** Runs the guide's commands in order, and returns the faults. MUSTER_TRANSCRIPT=1 prints all output. */
 export async function follow(guide: string, place: Place, plan: Plan = {}): Promise<string[]> {
-  const page = readFileSync(join(import.meta.dir, `../../packaging/docs/${guide}.md`), "utf8");
-  const steps = stepsOf(page).filter(({ heading }) => plan.sections?.test(heading) ?? true);
+  const steps = stepsOf(pageOf(guide)).filter(
+    ({ heading }) => plan.sections?.test(heading) ?? true,
+  );
   const rules = Object.entries(plan.rules ?? {});
   const faults = rules
     .filter(([start]) => !steps.some(({ command }) => command.startsWith(start)))

@@ -2,7 +2,7 @@
  * The guides that need machines, typed command by command and compared with the output that they show.
  * See checks.ts for its use. The lab installs the package, and `fence_lab` stands for the IPMI boards.
  */
-import { follow, type Place, type Plan, type Rule } from "../harness/guide.ts";
+import { follow, type Place, type Plan } from "../harness/guide.ts";
 import { ensure, runChecks } from "./checks.ts";
 import { install, lab, must, on, until } from "./machines.ts";
 
@@ -50,65 +50,78 @@ function answers(address: string): Promise<number> {
   return until(`${address} answers`, ask, 90, 1000);
 }
 
-/** What the guides for a first cluster have in common. The last node is the one that is fenced and crashed. */
-function firstCluster(nodes: string[]): Record<string, Rule> {
+function prepareMachines(nodes: string[]): Promise<string[]> {
+  const withoutService = "sed -i '/^listen/,$d' /etc/haproxy/haproxy.cfg";
   install(nodes, "/usr/sbin/sendmail", "#!/bin/sh\ncat >>/tmp/mail\n");
-  // Both guides wait for the fenced node, and go on with different commands.
-  let waiting: Promise<number> | undefined;
-  const rejoined = (): Promise<number> => (waiting ??= Bun.sleep(12_000).then(() => online(nodes)));
-  return {
-    apt: INSTALLED,
-    passwd: PASSWORD,
-    "systemctl enable": { nodes: THREE },
-    "systemctl disable": { nodes, before: rejoined },
-    "pcs host auth": AUTH,
-    "pcs resource defaults": { before: rejoined },
-    "pcs resource move": {
-      before: () => on("node1", "crm_resource --wait; pcs resource move web node1"),
+  return read("install", machines(), {
+    sections: /^[15]\./,
+    rules: {
+      npm: INSTALLED,
+      apt: INSTALLED,
+      passwd: PASSWORD,
+      "systemctl enable": { nodes: THREE },
+      printf: { nodes, before: () => nodes.map((node) => must(node, withoutService)) },
+      "systemctl disable": { nodes: THREE },
     },
-    "echo c": {
-      async instead() {
-        await answers("10.77.0.110");
-        lab("kill", nodes.at(-1)!);
-        await answers("10.77.0.110");
-      },
-    },
-  };
+  });
 }
 
-async function installGuide(): Promise<string[]> {
-  const withoutService = "sed -i '/^listen/,$d' /etc/haproxy/haproxy.cfg";
-  const all = firstCluster(THREE);
-  const rules = (...starts: string[]): Record<string, Rule> =>
-    Object.fromEntries(starts.map((start) => [start, all[start]!]));
-  // init.ts and journey.ts type the commands of steps 3 and 6.
+/** The last node is the one that is fenced and crashed. init.ts and journey.ts type steps 3 and 6 of the install guide. */
+async function addService(nodes: string[]): Promise<string[]> {
+  const last = nodes.at(-1)!;
+  const place = machines(["website", "web"], ["node3", last]);
   const faults = [
-    ...(await read("install", machines(), {
-      sections: /^[15]\./,
+    ...(await read("with-pcs", place, {
+      sections: /fencing|service/,
       rules: {
-        ...rules("apt", "passwd", "systemctl enable"),
-        npm: INSTALLED,
-        printf: { nodes: THREE, before: () => THREE.map((node) => must(node, withoutService)) },
-        "systemctl disable": { nodes: THREE },
+        "pcs stonith create fence-node3": last === "node3" ? {} : { skip: "a pair has no node3" },
+        "pcs resource defaults": { before: () => Bun.sleep(12_000).then(() => online(nodes)) },
       },
     })),
-    ...(await read("with-pcs", machines(), {
-      rules: rules("pcs host auth", "pcs resource defaults"),
-    })),
-    ...(await read("install", machines(["website", "web"]), {
+    ...(await read("install", place, {
       sections: /^[78]\./,
-      rules: { ...rules("pcs resource move", "echo c"), "muster status": { codes: [0, 1] } },
+      rules: {
+        "pcs resource move": {
+          before: () => on("node1", "crm_resource --wait; pcs resource move web node1"),
+        },
+        "echo c": {
+          async instead() {
+            await answers("10.77.0.110");
+            lab("kill", last);
+            await answers("10.77.0.110");
+          },
+        },
+        "muster status": { codes: [0, 1] },
+      },
     })),
   ];
-  await online(THREE);
+  await online(nodes);
   return faults;
 }
 
+async function installGuide(): Promise<string[]> {
+  return [
+    ...(await prepareMachines(THREE)),
+    ...(await read("with-pcs", machines(), {
+      sections: /^Create/,
+      rules: { "pcs host auth": AUTH },
+    })),
+    ...(await addService(THREE)),
+  ];
+}
+
 /** node3 is the arbitrator. */
-function twoNodesGuide(): Promise<string[]> {
-  return read("two-nodes", machines([/(?<=auth |host=)arbitrator/g, "node3"]), {
-    rules: { ...firstCluster(PAIR), "pcs qdevice": { nodes: ["node3"] } },
-  });
+async function twoNodesGuide(): Promise<string[]> {
+  const place = machines([/(?<=node2 |host=)arbitrator/g, "node3"], ["fence1", "fence-node1"]);
+  return [
+    ...(await prepareMachines(PAIR)),
+    ...(await read("with-pcs", place, {
+      sections: /^A pair/,
+      rules: { "pcs host auth": AUTH, "pcs qdevice": { nodes: ["node3"] } },
+    })),
+    ...(await addService(PAIR)),
+    ...(await read("two-nodes", place, {})),
+  ];
 }
 
 async function dailyWork(): Promise<string[]> {
