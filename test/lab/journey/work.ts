@@ -2,6 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { $ } from "bun";
+import { check } from "../check/guides.ts";
 import { ensure } from "../checks.ts";
 import { install, lab, must, on, STATE, until } from "../machines.ts";
 import { WATCHDOG } from "../sbd/hardware.ts";
@@ -43,9 +44,9 @@ export const INIT: Step = {
 
 /** The examples of 0.4.0 have no health check. */
 function writeExamples(hasCheck: boolean): string {
-  const check = (url: string): string => (hasCheck ? `check=${url}` : "");
-  return `muster example service unit=haproxy address=${VIP} ${check("http://localhost/")} >web.yaml
-    muster example service unit=shop address=${SHOP} ${check("http://localhost:8080/")} prefix=shop >shop.yaml`;
+  const option = (url: string): string => (hasCheck ? `check=${url}` : "");
+  return `muster example service unit=haproxy address=${VIP} ${option("http://localhost/")} >web.yaml
+    muster example service unit=shop address=${SHOP} ${option("http://localhost:8080/")} prefix=shop >shop.yaml`;
 }
 
 export const SERVICES: Step = {
@@ -72,6 +73,8 @@ async function roll(site: Site, words: string): Promise<void> {
   await site.type("muster rolling status || { muster rolling cancel; false; }");
 }
 
+const OFFERED_AFTER_UPGRADE = ["watchdog-without-lease", "watchdog-waits-for-arbitrator"];
+
 /** To the package of LAB_DEB, and to what upgrade.md and the new examples then offer. */
 export const UPGRADE: Step = {
   name: "upgrade",
@@ -86,8 +89,10 @@ export const UPGRADE: Step = {
     await roll(site, "restart --run upgrade");
     for (const node of site.machines.filter((each) => !site.members.includes(each)))
       await site.type("dpkg -i /lab/later.deb", node);
-    await site.type(`pcs property set watchdog-lease=true
-      ${writeExamples(true)}
+    const offered = check().findings.filter(({ kind }) => OFFERED_AFTER_UPGRADE.includes(kind));
+    ensure(offered.length > 0, "muster check offers nothing for the watchdogs");
+    for (const { fix } of offered) await site.type(fix);
+    await site.type(`${writeExamples(true)}
       muster apply --prune web.yaml shop.yaml --yes --wait`);
   },
 };
