@@ -1,4 +1,4 @@
-/** `muster alert send`: one look at the cluster. The engine runs it on the DC, and again after any exit code but 0. */
+/** `muster alert send`: one look at the cluster. The engine runs it on one node, and again after any exit code but 0. */
 import {
   alarmOf,
   gravestOf,

@@ -6,6 +6,7 @@ import type { GroupMessage } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
 import { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "./config.ts";
 import { type Look, readAnswer } from "./look.ts";
+import { senderOf } from "./sender.ts";
 import { Unreported } from "./unreported.ts";
 
 /** An incident is over when the DC has had nothing to do for this long. */
@@ -46,8 +47,8 @@ interface Delivery {
 
 /**
  * Decides when the built-in alert agent runs; the agent decides whether there is anything to send. Every
- * member notes each fault, and only the DC runs the agent. It then tells all members the result. So a
- * later DC sends what is still due, and nothing else.
+ * member notes each fault, and only one runs the agent: normally the DC. It then tells all members the result. So a
+ * later sender sends what is still due, and nothing else.
  */
 export class IncidentAlerts {
   readonly #parts: Parts;
@@ -105,12 +106,13 @@ export class IncidentAlerts {
       nowMs,
     );
     if (!quorate || leadership.dcName !== null) this.#lackedQuorum = !quorate;
-    if (!quorate || leadership.state !== "S_IDLE") this.#busyMs = nowMs;
-    for (const recipient of leadership.isDc ? recipients : [])
+    const isSender = this.#isSender;
+    if (!quorate || !isSender || this.#isBusy) this.#busyMs = nowMs;
+    for (const recipient of isSender ? recipients : [])
       if (quorate || !recipient.heartbeat) this.#lookIfDue(recipient);
     this.#tickMs = null;
     if (!this.#unreported.isEmpty) this.#tickAfter(TICK_MS.busy);
-    else if (leadership.isDc && this.#isConfigured) this.#tickAfter(TICK_MS.idle);
+    else if ((isSender || leadership.isDc) && this.#isConfigured) this.#tickAfter(TICK_MS.idle);
   }
 
   #lookIfDue(recipient: Recipient): void {
@@ -136,12 +138,12 @@ export class IncidentAlerts {
     sinceMs: number,
     faults: string[],
   ): void {
-    const { effects, leadership, nowMs: wallMs } = this.#parts;
+    const { effects, nowMs: wallMs } = this.#parts;
     const { memory, lookedMs, error, timedOut } = this.#deliveryTo(id);
     const look: Look = {
       memory,
       ordered: this.#orderedMs >= lookedMs,
-      busy: leadership.state !== "S_IDLE",
+      busy: this.#isBusy,
       undelivered: error !== undefined,
       withoutFiles: timedOut,
       heartbeat,
@@ -212,7 +214,7 @@ export class IncidentAlerts {
     );
   }
 
-  /** The DC has told a recipient of all faults up to `agoMs` ago. An age needs no common clock. */
+  /** The sender has told a recipient of all faults up to `agoMs` ago. An age needs no common clock. */
   reported({
     recipient,
     agoMs,
@@ -248,6 +250,18 @@ export class IncidentAlerts {
     };
     this.#deliveries.set(id, delivery);
     return delivery;
+  }
+
+  get #isSender(): boolean {
+    const { cib, leadership, membership, options } = this.#parts;
+    const { dcName } = leadership;
+    const members = membership.nodes().map(({ name }) => name);
+    return dcName !== null && senderOf(cib, dcName, members) === options.nodeName;
+  }
+
+  /** Only the DC knows of its transitions. Another sender goes by the faults and operations that it sees. */
+  get #isBusy(): boolean {
+    return !["S_IDLE", "S_NOT_DC"].includes(this.#parts.leadership.state);
   }
 
   /** Also while a rule disables it. */

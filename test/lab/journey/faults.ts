@@ -23,8 +23,9 @@ function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
     const sinceS = nowS();
     const messages = (): Message[] => site.records.since("messages", sinceS);
     const repair = await cause(site, harm);
+    let isLate = false;
     if (repair !== undefined) {
-      await until("a message", () => messages().length > 0, toldS).catch(() => {});
+      await until("a message", () => messages().length > 0, toldS).catch(() => (isLate = true));
       await repair();
     }
     const repairedS = nowS();
@@ -41,6 +42,7 @@ function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
     const told = messages().filter(({ kind }) => kind !== "recovery").length;
     const wrong = [
       ...(told === 1 ? [] : [`told ${told} times`]),
+      ...(isLate ? [`not told within ${toldS} s`] : []),
       ...(resolvedS > RESOLVED_S ? [`not resolved within ${RESOLVED_S} s of its repair`] : []),
     ];
     const story = [`repaired at ${Math.round(repairedS - sinceS)} s`, ...all].join("\n        ");

@@ -1,14 +1,18 @@
 /** When the built-in alert agent runs, and on which node. */
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
 import { Node } from "../../../internal/node/mod.ts";
+import { Site } from "../../simulator/clients/site.ts";
 import { running, service, setProperty, settle } from "../clusters.ts";
 
 afterEach(() => mock.restore());
 
 /** A cluster with the alert. Its agent ends at once, with `agent.code`; `sent` has the faults of each success. */
-function withAlert() {
-  const agent = { code: 0, runs: 0, beats: 0, memory: "" };
+function withAlert(
+  build = () => running({ resources: service("s", ['name="monitor" interval="2s"']) }),
+) {
+  const agent = { code: 0, runs: 0, beats: 0, periods: 0, memory: "" };
   const sent: string[] = [];
+  const senders: Node[] = [];
   const { step } = Node.prototype;
   spyOn(Node.prototype, "step").mockImplementation(function (this: Node, event, now) {
     return step.call(this, event, now).flatMap((effect) => {
@@ -17,6 +21,8 @@ function withAlert() {
       if (JSON.parse(effect.env["MUSTER_ALERT_LOOK"]!).heartbeat) agent.beats += 1;
       if (faults !== "") agent.runs += 1;
       if (faults !== "" && agent.code === 0) sent.push(faults);
+      if (effect.env["MUSTER_ALERT_SINCE"] !== effect.env["MUSTER_ALERT_UNTIL"]) agent.periods += 1;
+      senders.push(this);
       // Its memory is all that it has sent.
       agent.memory = JSON.parse(effect.env["MUSTER_ALERT_LOOK"]!).memory;
       const outcome = {
@@ -29,13 +35,13 @@ function withAlert() {
       return step.call(this, { type: "run-done", run: effect.run, outcome }, now);
     });
   });
-  const cluster = running({ resources: service("s", ['name="monitor" interval="2s"']) });
+  const cluster = build();
   const input = `<configuration><alerts><alert id="notify" path="muster:incidents"><recipient id="to" value="root"/></alert></alerts></configuration>`;
   cluster.cib("node1", { operation: "modify", scope: "configuration", input, allowCreate: true });
   settle(cluster);
   cluster.run(10_000);
   const dc = cluster.call("node1", "info", {}).dc!;
-  return { cluster, agent, sent, dc };
+  return { cluster, agent, sent, senders, dc };
 }
 
 const FAILED = "the monitor of s on node2 failed";
@@ -147,4 +153,21 @@ test("a DC that was cut off does not tell that again, and learns what the others
   cluster.run(150_000);
   expect(cluster.call("node1", "info", {}).dc).toBe(dc);
   expect([sent, agent.memory]).toEqual([[`${dc} was lost`], `${dc} was lost`]);
+});
+
+test("while the DC has lost the clients' network, another node sends", () => {
+  const { cluster, agent, senders, dc } = withAlert(() => new Site().cluster);
+  agent.periods = 0;
+  const sendersDuring = (ms: number) => {
+    senders.length = 0;
+    cluster.run(ms);
+    return cluster.machines.flatMap(({ name, node }) => (senders.includes(node!) ? name : []));
+  };
+  cluster.world.clients.unplugged.add(dc);
+  expect(sendersDuring(200_000)).toEqual([dc === "node1" ? "node2" : "node1"]);
+  expect(agent.periods).toBe(1);
+  cluster.world.clients.unplugged.delete(dc);
+  cluster.run(20_000);
+  expect(sendersDuring(200_000)).toEqual([dc]);
+  expect(agent.periods).toBe(1);
 });
