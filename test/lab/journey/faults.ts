@@ -13,15 +13,21 @@ import { type Shape, type Site, varOf } from "./site.ts";
 type Cause = (site: Site, harm: Harm) => Promise<(() => unknown) | undefined>;
 
 const RESOLVED_S = 90;
+/** A problem that comes back within this time is resolved only after as long without it. */
+const RELAPSE_S = 600;
 /** A second message about the fault would come within this time. */
 const ECHO_S = 20;
 /** With a watchdog that is not proven, on a busy host. */
 const FAILOVER_S = 50;
 
+/** When the last cut of a network was repaired. */
+let healedS = -Infinity;
+
 function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
   const run: Step["run"] = async (site, harm) => {
     const sinceS = nowS();
     const messages = (): Message[] => site.records.since("messages", sinceS);
+    const followsCut = sinceS - healedS < RELAPSE_S;
     const repair = await cause(site, harm);
     let isLate = false;
     if (repair !== undefined) {
@@ -32,7 +38,9 @@ function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
     site.records.tell("the fault is over");
     // A fault that is over when it is told needs no second message.
     const isResolved = (): boolean => messages().at(-1)?.health === "ok";
-    await until("resolved", isResolved, RESOLVED_S).catch(() => {});
+    const mayRelapse = followsCut && messages()[0]?.kind === "problem";
+    const limitS = RESOLVED_S + (mayRelapse ? RELAPSE_S : 0);
+    await until("resolved", isResolved, limitS).catch(() => {});
     const resolvedS = nowS() - repairedS;
     await Bun.sleep(ECHO_S * 1000);
     const all = messages().map(
@@ -43,7 +51,7 @@ function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
     const wrong = [
       ...(told === 1 ? [] : [`told ${told} times`]),
       ...(isLate ? [`not told within ${toldS} s`] : []),
-      ...(resolvedS > RESOLVED_S ? [`not resolved within ${RESOLVED_S} s of its repair`] : []),
+      ...(resolvedS > limitS ? [`not resolved within ${limitS} s of its repair`] : []),
     ];
     const story = [`repaired at ${Math.round(repairedS - sinceS)} s`, ...all].join("\n        ");
     ensure(wrong.length === 0, `${wrong.join(", ")}; ${story}`);
@@ -65,7 +73,10 @@ function keepDown(site: Site, node: string): () => Promise<unknown> {
 
 function cut(site: Site, node: string, ...link: string[]): () => void {
   site.act("cut", node, ...link);
-  return () => site.act("heal", node, ...link);
+  return () => {
+    site.act("heal", node, ...link);
+    healedS = nowS();
+  };
 }
 
 const OF_ALL_SHAPES: Step[] = [
