@@ -17,6 +17,8 @@ import type { Journal, Notes } from "../journal.ts";
 
 /** Beyond so many, those that were deleted first are forgotten. */
 const MOST_DELETED = 10_000;
+/** Of those that are in no node's history, so many are kept. Each deletion writes the whole list again. */
+const MOST_GONE = 500;
 
 type Stop = [onFail: string | null, timeoutMs?: number | undefined];
 type Handling = [id: string, ...Stop];
@@ -45,6 +47,7 @@ export class DeletedResources {
     this.#resources = cib.first("configuration")?.first("resources") ?? null;
     this.#configured = stopHandlings(this.#resources, defaultTimeoutMs(cib));
     const deleted = detached([...before].filter(([id]) => !this.#configured.has(id)));
+    if (deleted.length > 0) this.#forgetGone(cib);
     for (const [id, stop] of deleted) this.#stops.set(id, stop);
     for (const id of this.#stops.keys()) {
       const superfluous = this.#stops.size > MOST_DELETED || this.#configured.has(id);
@@ -61,6 +64,15 @@ export class DeletedResources {
     }
     for (const id of this.#parameters.keys())
       if (!this.#stops.has(withoutInstance(id))) this.#parameters.delete(id);
+  }
+
+  #forgetGone(cib: Element): void {
+    if (this.#stops.size <= MOST_GONE) return;
+    const histories = cib.first("status")?.descendants("lrm_resource") ?? [];
+    const ids = histories.map(({ id }) => withoutInstance(id));
+    const inHistory = new Set(ids.flatMap((id) => [id, bundleOfPart(id)]));
+    const gone = [...this.#stops.keys()].filter((id) => !inHistory.has(id));
+    for (const id of gone.slice(0, -MOST_GONE)) this.#stops.delete(id);
   }
 
   has(resource: string): boolean {
