@@ -112,7 +112,8 @@ export class IncidentAlerts {
       if (quorate || !recipient.heartbeat) this.#lookIfDue(recipient);
     this.#tickMs = null;
     if (!this.#unreported.isEmpty) this.#tickAfter(TICK_MS.busy);
-    else if ((isSender || leadership.isDc) && this.#isConfigured) this.#tickAfter(TICK_MS.idle);
+    // No event tells a node that it has become the sender.
+    else if (this.#isConfigured) this.#tickAfter(TICK_MS.idle);
   }
 
   #lookIfDue(recipient: Recipient): void {
@@ -259,9 +260,12 @@ export class IncidentAlerts {
     return dcName !== null && senderOf(cib, dcName, members) === options.nodeName;
   }
 
-  /** Only the DC knows of its transitions. Another sender goes by the faults and operations that it sees. */
+  /** Only the DC knows of its transitions. Another sender goes by the operations that are pending. */
   get #isBusy(): boolean {
-    return !["S_IDLE", "S_NOT_DC"].includes(this.#parts.leadership.state);
+    const { cib, leadership } = this.#parts;
+    if (leadership.state !== "S_NOT_DC") return leadership.state !== "S_IDLE";
+    const operations = cib.first("status")?.descendants("lrm_rsc_op") ?? [];
+    return operations.some((each) => each.get("op-status") === "-1");
   }
 
   /** Also while a rule disables it. */

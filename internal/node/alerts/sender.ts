@@ -18,6 +18,6 @@ export function senderOf(cib: Element, dc: string, members: string[]): string {
   };
   if (!statesOn(dc).includes("failing")) return dc;
   const isConnected = (node: string): boolean =>
-    statesOn(node).includes("passing") && !statesOn(node).includes("failing");
+    statesOn(node).length > 0 && !statesOn(node).includes("failing");
   return members.toSorted().find(isConnected) ?? dc;
 }
