@@ -1,7 +1,7 @@
 import { localTime } from "../../base/mod.ts";
 import { localDate } from "../../cib/mod.ts";
 import type { ClusterEvent } from "../../events/mod.ts";
-import type { RunOutcome } from "../../executor/mod.ts";
+import { OpStatus, type RunOutcome } from "../../executor/mod.ts";
 import type { GroupMessage } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
 import { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "./config.ts";
@@ -265,7 +265,7 @@ export class IncidentAlerts {
     const { cib, leadership } = this.#parts;
     if (leadership.state !== "S_NOT_DC") return leadership.state !== "S_IDLE";
     const operations = cib.first("status")?.descendants("lrm_rsc_op") ?? [];
-    return operations.some((each) => each.get("op-status") === "-1");
+    return operations.some((each) => Number(each.get("op-status")) === OpStatus.PENDING);
   }
 
   /** Also while a rule disables it. */
