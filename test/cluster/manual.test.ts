@@ -54,23 +54,20 @@ function runOn(node: string): void {
   must(sandbox, `pcs resource move web ${node}`);
 }
 
-/**
- * Powers node3 off under the service, and waits for its fencing, which leaves it off. Node1 then knows how long it was silent.
- * The timeline would fold a second loss of node2 into that of the sandbox guide.
- */
-async function loseNode3(): Promise<void> {
+/** Powers node2 off under the service, and waits for its fencing, which leaves it off. Node1 then knows how long it was silent. */
+async function loseNode2(): Promise<void> {
   must(sandbox, "pcs stonith update fence pcmk_reboot_action=off");
-  runOn("node3");
+  runOn("node2");
   const fencings = (): number =>
-    must(sandbox, "pcs stonith history").split("of node3 successful").length;
+    must(sandbox, "pcs stonith history").split("of node2 successful").length;
   const before = fencings();
-  cluster.sandbox("kill", "node3");
-  await until("node3 is fenced", 60_000, () => fencings() > before);
+  cluster.sandbox("kill", "node2");
+  await until("node2 is fenced", 60_000, () => fencings() > before);
 }
 
-async function bringBackNode3(): Promise<void> {
+async function bringBackNode2(): Promise<void> {
   must(sandbox, "pcs stonith update fence pcmk_reboot_action=");
-  cluster.sandbox("boot", "node3");
+  cluster.sandbox("boot", "node2");
   await allOnline();
 }
 
@@ -100,6 +97,8 @@ test("the guides that run in a sandbox", async () => {
     },
   });
   await allOnline();
+  // The timeline folds a second loss of a node into the first, if it comes within a minute.
+  const relapseIsOver = Bun.sleep(60_000);
   must(sandbox, "pcs resource defaults update resource-stickiness=100");
   const guides: [string, Parameters<typeof follow>[2]][] = [
     ["dry-run", {}],
@@ -119,8 +118,8 @@ test("the guides that run in a sandbox", async () => {
       "incident",
       {
         rules: {
-          "muster incident timeline": { before: loseNode3 },
-          "muster incident changes": { before: bringBackNode3 },
+          "muster incident timeline": { before: () => relapseIsOver.then(loseNode2) },
+          "muster incident changes": { before: bringBackNode2 },
         },
       },
     ],
