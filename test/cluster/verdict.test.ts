@@ -144,7 +144,9 @@ test(
       cluster.sandbox("stop", "node2");
       for (const node of ["node1", "node3"]) cluster.sandbox("kill", node);
       cluster.sandbox("boot", "node2");
-      await Bun.sleep(5_000);
+      await until("node2 is the DC", 60_000, () =>
+        cluster.exec("node2", "crmadmin", "-D").output.includes("node2"),
+      );
       for (const node of ["node1", "node3"]) cluster.sandbox("boot", node);
       await until("the outage is resolved", 240_000, () =>
         messages.some(({ kind }) => kind === "recovery"),
