@@ -1,19 +1,19 @@
 import { parseCheckAttribute, statesOf } from "../../cib/mod.ts";
 import { parseReport } from "../../health/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { attributesOf } from "../group/condition-events.ts";
 
 /**
  * The node that runs the built-in alert. That is the DC, unless it has lost the network of an address and another
- * member has not: its messages would probably wait for the repair. A node of 0.4.0 reports no network, and never stands in.
+ * member has not. The DC's messages would then probably wait for the repair.
+ * A node of 0.4.0 reports no network, and never stands in.
  */
 export function senderOf(cib: Element, dc: string, members: string[]): string {
   const statesOn = (node: string): string[] => {
     const state = statesOf(cib).find((each) => each.get("uname") === node);
-    return (state?.first("transient_attributes")?.descendants("nvpair") ?? []).flatMap((pair) => {
-      const of = parseCheckAttribute(pair.get("name") ?? "");
-      return of?.isReport && of.kind === "network"
-        ? parseReport(pair.get("value") ?? "").state
-        : [];
+    return [...attributesOf(state)].flatMap(([name, value]) => {
+      const of = parseCheckAttribute(name);
+      return of?.isReport && of.kind === "network" ? parseReport(value ?? "").state : [];
     });
   };
   if (!statesOn(dc).includes("failing")) return dc;

@@ -78,7 +78,7 @@ function allowsPromotion(score: string | null): boolean {
   return score !== null && !score.startsWith("-");
 }
 
-function attributesOf(state: Element | undefined): Map<string, string | null> {
+export function attributesOf(state: Element | undefined): Map<string, string | null> {
   const pairs = state?.first("transient_attributes")?.descendants("nvpair") ?? [];
   return new Map(pairs.map((pair) => [pair.get("name") ?? "", pair.get("value")]));
 }
