@@ -17,7 +17,7 @@ import type { Journal, Notes } from "../journal.ts";
 
 /** Beyond so many, those that were deleted first are forgotten. */
 const MOST_DELETED = 10_000;
-/** Of those that are in no node's history, so many are kept. Each deletion writes the whole list again. */
+/** The limit for deleted resources that are in no node's history. It is low because each deletion writes the whole list again. */
 const MOST_GONE = 500;
 
 type Stop = [onFail: string | null, timeoutMs?: number | undefined];
