@@ -8,7 +8,8 @@ import { firstMissing, follow, type Place, shownFile, stepsOf } from "../harness
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "muster-manual-"));
-const cluster = new Cluster(musterBinary, join(scratch, "sandbox"), "148");
+const NET = "148";
+const cluster = new Cluster(musterBinary, join(scratch, "sandbox"), NET);
 const examples = join(import.meta.dir, "../../packaging/docs/examples");
 const MACHINES = { skip: "needs machines" };
 

@@ -9,7 +9,7 @@ import { TlsStream } from "../../internal/host/remote/tls-stream.ts";
 import { type Attributes, tag } from "../../internal/node/remote/lrmd/xml.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
-const [host, port, KEY] = ["127.88.0.91", 3121, "the key"];
+const [host, port, KEY] = ["127.150.0.91", 3121, "the key"];
 const AGENT = { lrmd_class: "ocf", lrmd_provider: "test", lrmd_type: "Tell" };
 const LOG = `${Paths.logFolder}/pacemaker.log`;
 

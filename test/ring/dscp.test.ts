@@ -20,7 +20,7 @@ test("ip_dscp takes names and C's numbers", () => {
 test.skipIf(Bun.which("python3") === null).each(["knet", "udpu"])(
   "a peer receives marked packets with %s",
   async (transport) => {
-    const rings = new Rings({ net: 148, count: 2, transport, totem: "ip_dscp: af41" });
+    const rings = new Rings({ net: 149, count: 2, transport, totem: "ip_dscp: af41" });
     try {
       const peer = Bun.spawn(["python3", "-c", FIRST_MARK, rings.address(2)]);
       rings.start(1);

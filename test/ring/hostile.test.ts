@@ -113,7 +113,13 @@ async function socketAt(hostname: string) {
   return await Bun.udpSocket({ hostname, port: 0, socket: { error: () => {} } });
 }
 
-async function stageOf(net: number, transport: "knet" | "udpu"): Promise<Stage> {
+async function stageOf({
+  net,
+  transport,
+}: {
+  net: number;
+  transport: "knet" | "udpu";
+}): Promise<Stage> {
   const knet = transport === "knet";
   const rings = new Rings({
     net,
@@ -167,7 +173,7 @@ describe("knet with a key", () => {
   const other = new KnetCrypto({ cipher: "aes256", hash: "sha256", secret: bytes(256) }, salt);
 
   beforeAll(async () => {
-    stage = await stageOf(83, "knet");
+    stage = await stageOf({ net: 83, transport: "knet" });
     const data = stage.old.map((packet, i) => {
       const fields = { seq: 7 + i, compressed: 0, broadcast: true, fragments: 1, fragment: 0 };
       return Buffer.concat([encodeKnetDataHeader({ node: 2, ...fields }), packet]);
@@ -229,7 +235,7 @@ describe("knet with a key", () => {
 describe("udpu", () => {
   let stage: Stage;
   beforeAll(async () => {
-    stage = await stageOf(84, "udpu");
+    stage = await stageOf({ net: 84, transport: "udpu" });
   }, SET_UP_LIMIT_MS);
   afterAll(() => stage.rings.stopAll());
 

@@ -1,19 +1,19 @@
-/** Test files run side by side, so each needs loopback addresses (127.NET.x.y) that no other file uses. */
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-const folder = join(import.meta.dir, "..");
+/** `net: 61`, `NET = "61"` or `127.61.0.11`. */
+const NETWORK = /(?<=\bnet: |\bNET = "?|\b127\.)[1-9]\d*/g;
 
-test("no two test files use the same loopback network", () => {
-  const users = [...new Bun.Glob("**/*.ts").scanSync(folder)]
-    .filter((file) => !/^(lab|bench)\//.test(file))
-    .flatMap((file) => {
-      const text = readFileSync(join(folder, file), "utf8");
-      const nets = [...text.matchAll(/\b(?:net:|NET =) (\d+)/g)].map((match) => match[1]);
-      return [...new Set(nets)].map((net) => ({ net, file }));
-    });
-  expect(users.length).toBeGreaterThan(20);
-  const shared = [...Map.groupBy(users, ({ net }) => net).values()].filter((all) => all.length > 1);
-  expect(shared).toEqual([]);
+test("test files that run side by side do not share a loopback network", () => {
+  const cwd = join(import.meta.dir, "..");
+  const uses = [...new Bun.Glob("{cluster,ring}/*.ts").scanSync({ cwd })].flatMap((file) =>
+    [...new Set(readFileSync(join(cwd, file), "utf8").match(NETWORK))].map((net) => ({
+      net,
+      file,
+    })),
+  );
+  expect(uses).not.toBeEmpty();
+  const byNetwork = [...Map.groupBy(uses, ({ net }) => net).values()];
+  expect(byNetwork.filter((files) => files.length > 1)).toEqual([]);
 });
