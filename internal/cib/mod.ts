@@ -50,6 +50,7 @@ export {
   OWN_PROBE,
   statesOf,
   stepDownOf,
+  transientPairsOf,
   UNDEMOTED,
   UNPROBED,
   WAS_PROMOTED,

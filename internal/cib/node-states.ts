@@ -18,6 +18,11 @@ export function statesOf(cib: Element, node?: string): Element[] {
   );
 }
 
+/** The nvpair elements of a node's transient attributes. */
+export function transientPairsOf(state: Element | null | undefined): Element[] {
+  return state?.first("transient_attributes")?.descendants("nvpair") ?? [];
+}
+
 /** The history of a resource on a node, or those of all. */
 export function historiesOf(state: Element, resource?: string): Element[] {
   const all = state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];

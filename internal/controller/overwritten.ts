@@ -1,5 +1,5 @@
 /** What is to be mended after a tool erased or replaced the cluster's own records of its nodes. */
-import { sameElement } from "../cib/mod.ts";
+import { sameElement, transientPairsOf } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, ClusterNode } from "./dc-types.ts";
 import { findNodeState } from "./node-state.ts";
@@ -70,7 +70,7 @@ export function staleAttributes(
   members: ClusterNode[],
 ): CibChange[] {
   const pairsOf = (cib: Element, uuid: string): Element[] =>
-    findNodeState(cib, uuid)?.first("transient_attributes")?.descendants("nvpair") ?? [];
+    transientPairsOf(findNodeState(cib, uuid));
   return members.flatMap(({ uuid }) => {
     const known = new Set(pairsOf(before, uuid).map(({ id }) => id));
     const stale = pairsOf(after, uuid).filter(({ id }) => !known.has(id));

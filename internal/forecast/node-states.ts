@@ -1,7 +1,7 @@
 /** Changes of the status section that the daemons make beside the results of operations. */
 
 import { failurePattern } from "../attributes/mod.ts";
-import { historiesOf, statesOf } from "../cib/mod.ts";
+import { historiesOf, statesOf, transientPairsOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { pairsOf, setPair } from "./pairs.ts";
 
@@ -25,7 +25,7 @@ export interface FailureFilter {
 /** Fail counts and times of last failure, each with its resource. */
 function* failuresOf(state: Element, filter: FailureFilter): Iterable<[Element, string]> {
   const pattern = failurePattern(filter);
-  for (const pair of state.first("transient_attributes")?.descendants("nvpair") ?? []) {
+  for (const pair of transientPairsOf(state)) {
     const name = pair.get("name") ?? "";
     if (pattern.test(name)) yield [pair, name.replace(failurePattern({}), "").split("#")[0]!];
   }

@@ -1,5 +1,5 @@
 import type { Instant } from "../base/mod.ts";
-import { historiesOf } from "../cib/mod.ts";
+import { historiesOf, transientPairsOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** Dates are whole seconds and take a moment to arrive: so much of a difference is none. */
@@ -103,7 +103,7 @@ export class StatusDates {
     const latest = Math.floor(arrivedMs / 1000);
     const prefix = `last-failure-${history.id}#`;
     const own = `${prefix}${failure.get("operation")}_${failure.get("interval")}`;
-    return (state.first("transient_attributes")?.descendants("nvpair") ?? [])
+    return transientPairsOf(state)
       .filter((pair) => pair.get("name")?.startsWith(prefix))
       .filter((pair) => pair.get("name") === own || Number(pair.get("value")) > latest)
       .map((element) => ({ element, name: "value", seconds: latest }));

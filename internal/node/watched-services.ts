@@ -1,6 +1,13 @@
 import { failurePattern } from "../attributes/mod.ts";
 import { isTrue, parseBoolean, withoutInstance } from "../base/mod.ts";
-import { holdersOf, propertiesOf, statesOf, type TimedCib, usualNvpairs } from "../cib/mod.ts";
+import {
+  holdersOf,
+  propertiesOf,
+  statesOf,
+  type TimedCib,
+  transientPairsOf,
+  usualNvpairs,
+} from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /**
@@ -36,7 +43,7 @@ export function isManaged(
 export function hasFailedBefore(cib: Element, resource: string): boolean {
   const pattern = failurePattern({ resource });
   return statesOf(cib)
-    .flatMap((state) => state.first("transient_attributes")?.descendants("nvpair") ?? [])
+    .flatMap(transientPairsOf)
     .some((pair) => pattern.test(pair.get("name") ?? ""));
 }
 

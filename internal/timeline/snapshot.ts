@@ -1,6 +1,7 @@
 /** The state of the cluster that one input of the scheduler holds, small enough to keep. */
 
 import { withoutInstance } from "../base/mod.ts";
+import { transientPairsOf } from "../cib/mod.ts";
 import { type Message, say } from "../messages/mod.ts";
 import { ticketStates } from "../node/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
@@ -106,7 +107,7 @@ function attributesOf(cib: Element): Snapshot["attributes"] {
   const states = cib.first("status")?.elements("node_state") ?? [];
   return new Map(
     states.map((state) => {
-      const pairs = (state.first("transient_attributes")?.descendants("nvpair") ?? [])
+      const pairs = transientPairsOf(state)
         .map((pair) => [pair.get("name") ?? "", pair.get("value") ?? ""] as const)
         .filter(([name]) => !/^(#(?!health)|last-failure-)/.test(name));
       return [state.get("uname") ?? "", new Map(pairs)];

@@ -1,5 +1,5 @@
 /** What the scheduler would do when a node returns, when all nodes start, and when a resource fails. */
-import { statesOf } from "../../cib/mod.ts";
+import { statesOf, transientPairsOf } from "../../cib/mod.ts";
 import { type ClusterCopy, warningMessage } from "../../forecast/mod.ts";
 import { joined, nameList, say } from "../../messages/mod.ts";
 import { failCount, type Node } from "../../scheduler/mod.ts";
@@ -140,9 +140,7 @@ function affordable<T>({ working, services }: Cluster, all: T[]): T[] {
 /** The agents are taken to set the node's attributes as they are now. */
 function startAsBefore(copy: ClusterCopy, { working }: Cluster, { name }: Node): void {
   copy.startNode(name);
-  for (const pair of statesOf(working.cib, name).flatMap(
-    (state) => state.first("transient_attributes")?.descendants("nvpair") ?? [],
-  )) {
+  for (const pair of statesOf(working.cib, name).flatMap(transientPairsOf)) {
     const attribute = pair.get("name") ?? "";
     if (!/^(fail-count-|last-failure-|#)/.test(attribute))
       copy.setAttribute(name, attribute, pair.get("value"));

@@ -1,7 +1,7 @@
 /** Changes of the status that can make the scheduler stop a service although nothing has failed. */
 
 import { isTrue } from "../../base/mod.ts";
-import { healthCheckOf, parseCheckAttribute, statesOf } from "../../cib/mod.ts";
+import { healthCheckOf, parseCheckAttribute, statesOf, transientPairsOf } from "../../cib/mod.ts";
 import type { ClusterEvent, EventOf } from "../../events/mod.ts";
 import { missedForMs, parseReport } from "../../health/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -79,7 +79,7 @@ function allowsPromotion(score: string | null): boolean {
 }
 
 export function attributesOf(state: Element | undefined): Map<string, string | null> {
-  const pairs = state?.first("transient_attributes")?.descendants("nvpair") ?? [];
+  const pairs = transientPairsOf(state);
   return new Map(pairs.map((pair) => [pair.get("name") ?? "", pair.get("value")]));
 }
 

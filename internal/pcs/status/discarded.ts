@@ -1,11 +1,11 @@
 import { shell } from "../../base/mod.ts";
-import { DISCARDED_ATTRIBUTE, statesOf } from "../../cib/mod.ts";
+import { DISCARDED_ATTRIBUTE, statesOf, transientPairsOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 /** For each node whose own changes of the configuration were discarded when it joined. */
 export function discardedWarnings(cib: Element): string[] {
   return statesOf(cib).flatMap((state) => {
-    const pairs = state.first("transient_attributes")?.descendants("nvpair") ?? [];
+    const pairs = transientPairsOf(state);
     const checkpoint = pairs.find((pair) => pair.get("name") === DISCARDED_ATTRIBUTE)?.get("value");
     if (!checkpoint) return [];
     const node = state.get("uname") ?? state.id;

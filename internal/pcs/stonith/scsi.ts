@@ -1,4 +1,4 @@
-import { upgradeCib } from "../../cib/mod.ts";
+import { transientPairsOf, upgradeCib } from "../../cib/mod.ts";
 import { carryMatchingDigests } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { checkAddRemove } from "../checks/mod.ts";
@@ -130,7 +130,7 @@ interface NodeAttribute {
 
 function unfencingDigests(cib: Element): NodeAttribute[] {
   return (cib.first("status")?.elements("node_state") ?? []).flatMap((state) =>
-    (state.first("transient_attributes")?.descendants("nvpair") ?? [])
+    transientPairsOf(state)
       .map((pair) => ({
         id: pair.id,
         node: state.get("uname") ?? "",

@@ -1,3 +1,4 @@
+import { transientPairsOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { primitivesById } from "../actions/config-changes.ts";
 import type { Node } from "../model/node.ts";
@@ -86,7 +87,7 @@ export function replaceDigests(cib: Element, by: (digest: string) => string): vo
  */
 function carryUnfencing(before: Known, after: Known, nodes: Node[], state: Element): string[] {
   const digests: string[] = [];
-  const pairs = state.first("transient_attributes")?.descendants("nvpair") ?? [];
+  const pairs = transientPairsOf(state);
   for (const device of unfencingDevices(before.ws.resources)) {
     const same = after.resources.get(device.id)?.[0];
     if (same === undefined) continue;
