@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { assert, ExitCode } from "../../internal/base/mod.ts";
 import {
+  cibPath,
   flagOption,
   HTML_OPTIONS,
   isGiven,
@@ -148,8 +149,15 @@ async function run(tool: ToolRun, argv: string[]): Promise<number> {
     const { takeDetached } = await import("./mon/watch.ts");
     if (!takeDetached()) return daemonize(tool, argv);
   }
-  if (request.once || process.env["CIB_file"] === "-") return once(tool, request, legacy);
+  if (request.once || isFileShownOnce(tool)) return once(tool, request, legacy);
   return watch(tool, request);
+}
+
+/** Pacemaker shows every file once. We read it again if an option asks for that, which standard input does not allow. */
+function isFileShownOnce({ options }: ToolRun): boolean {
+  const path = cibPath();
+  const isWatched = isGiven(options, "daemonize") || isGiven(options, "interval");
+  return path === "-" || (path !== null && !isWatched);
 }
 
 function refuseSections({ output }: ToolRun, message: string): number {

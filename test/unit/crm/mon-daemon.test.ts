@@ -43,3 +43,15 @@ test.each([
   rmSync(cwd, { recursive: true });
   expect(page.mode & 0o777).toBe(mode);
 });
+
+test.each([
+  ["alpha", cibWith("alpha")],
+  ["Could not connect to the CIB", "<cib"],
+])("a file is shown once, also without -1: %s", (shown, text) => {
+  const cwd = mkdtempSync(join(tmpdir(), "muster-mon-"));
+  writeFileSync(join(cwd, "cib"), text);
+  const ran = Bun.spawnSync([musterBinary, "crm_mon", "-x", "cib"], { cwd, timeout: 30_000 });
+  rmSync(cwd, { recursive: true });
+  expect(ran.exitCode).toBe(0);
+  expect(`${ran.stdout}${ran.stderr}`).toContain(shown);
+});
