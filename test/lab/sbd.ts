@@ -237,15 +237,16 @@ async function incident(): Promise<string> {
 
 /** A node without its disk needs its peer, so pcs does not stop that. */
 async function stopRefused(cluster: Cluster): Promise<string> {
+  const isKnown = (): boolean => on("node1", "muster top --once").out.includes("lost an SBD disk");
   const strike = async (): Promise<void> => {
     setDisks("node2", 1, "fails");
-    const isKnown = (): boolean =>
-      on("node1", "muster top --once").out.includes("lost an SBD disk");
     await until("node1 knows of the lost disk", isKnown, LIMIT_S, 1000);
     const { ok, out } = on("node1", "pcs cluster stop");
     ensure(!ok && out.includes("node2 would be reset"), `the stop was not refused: ${out}`);
   };
-  return `${await fault("stop", 1, null, strike).run(cluster)}`;
+  const seen = `${await fault("stop", 1, null, strike).run(cluster)}`;
+  await until("node1 knows that the disk is back", () => !isKnown(), 30, 1000);
+  return seen;
 }
 
 /** The fence device as a CIB from SUSE has it, in the place of fence_sbd. */

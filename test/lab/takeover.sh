@@ -31,7 +31,7 @@ for node in node1 node2; do
   "$lab" put "$node" "$deb" /root/muster.deb
   # The original's pcsd-ruby takes a minute and a half to hear that it is to stop.
   on "$node" 'systemctl kill -s KILL pcsd-ruby.service pcsd.service' || true
-  on "$node" 'DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /root/muster.deb' >"$scratch" 2>&1 ||
+  on "$node" 'DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install /root/muster.deb' >"$scratch" 2>&1 ||
     { tail -20 "$scratch"; fail "apt-get install on $node"; }
   on "$node" "apt-get -qq -y purge '~c'" >"$scratch" 2>&1 || { tail -20 "$scratch"; fail "apt-get purge on $node"; }
 done
