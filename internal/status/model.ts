@@ -85,6 +85,11 @@ export const ResourceState = z
       .describe(
         "For a resource in maintenance: the arguments of the pcs command that ends the maintenance",
       ),
+    endUnmanagedDefault: names
+      .optional()
+      .describe(
+        "For a resource that a default makes unmanaged: the arguments of the pcs command that removes the default",
+      ),
     unwatched: z.boolean().optional().describe("It has monitors, and all are disabled"),
     unwatchedAs: names
       .optional()

@@ -70,7 +70,7 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
     (node) => node.maintenance && instances.some((each) => each.node === node.name),
   );
   if (resource.endMaintenance) yield finding("resource-maintenance", id, resource.endMaintenance);
-  else if (!byNode) yield finding("unmanaged", id);
+  else if (!byNode) yield finding("unmanaged", id, resource.endUnmanagedDefault);
 }
 
 /** An acknowledgement covers only these ways of failing. An agent's reason may name a process or a time. */

@@ -1,6 +1,6 @@
 import { addScores, isTrue, withoutInstance } from "../base/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled } from "../crm-output/mod.ts";
-import { checkReportsOf, replicasOf } from "../forecast/mod.ts";
+import { checkReportsOf, pairsOf, replicasOf } from "../forecast/mod.ts";
 import {
   configuredOps,
   type Node,
@@ -65,6 +65,21 @@ function endOfMaintenance(primitive: Resource, parents: Resource[]): string[] | 
   return [cls === "stonith" ? cls : "resource", "meta", withoutInstance(id), "maintenance=false"];
 }
 
+/** `pcs resource manage` does not help against a default, and the resource's own configuration does not show it. */
+function endOfUnmanagedDefault({ cib }: WorkingSet, primitive: Resource): string[] | undefined {
+  if (isTrue(primitive.meta.get("is-managed") ?? "true")) return undefined;
+  const owners = [...parentsOf(primitive), primitive];
+  if (owners.some(({ xml }) => pairsOf(xml, "meta_attributes", "is-managed").length > 0))
+    return undefined;
+  const sets = cib.first("configuration")?.first("rsc_defaults")?.elements() ?? [];
+  const set = sets.find((each) =>
+    each
+      .elements("nvpair")
+      .some((pair) => pair.get("name") === "is-managed" && !isTrue(pair.get("value"))),
+  );
+  return set && ["resource", "defaults", "set", "update", set.id, "meta", "is-managed="];
+}
+
 /** The scheduler also stops managing a resource that is blocked, or that no fence device protects. */
 function isLeftAlone({ config }: WorkingSet, copies: Resource[]): boolean {
   const { meta } = copies[0]!;
@@ -102,6 +117,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     managed: copies.every((copy) => copy.managed),
     ...(isLeftAlone(working, copies) && { leftAlone: true }),
     endMaintenance: endOfMaintenance(first, parents),
+    endUnmanagedDefault: endOfUnmanagedDefault(working, first),
     unwatched: isUnwatched(first),
     unwatchedAs,
     addMonitor: unwatchedAs && monitorAddition(first, unwatchedAs[0]!),

@@ -115,6 +115,17 @@ test.each<[string, (cib: Element) => void]>([
   expect(judged(failed).findings[0]!.text).toEndWith("with b out of service");
 });
 
+test("a default that makes resources unmanaged is named, unless they are unmanaged anyway", () => {
+  const cib = cibOf({ resources: SHOP + service("disk", meta("is-managed=false")) });
+  const defaults = cib.first("configuration")!.ensure("rsc_defaults");
+  setPair(defaults, "meta_attributes", "is-managed", "false");
+  defaults.first("meta_attributes")!.set("id", "all");
+  expect(judged(cib).findings.map(({ text, fix }) => [text, fix])).toEqual([
+    ["a, b and f are unmanaged", "pcs resource defaults set update all meta is-managed="],
+    ["disk is unmanaged, with disk out of service", ""],
+  ]);
+});
+
 test("maintenance does not excuse a managed resource that is down because of it", () => {
   const disk = service("disk", meta("is-managed=false"));
   expect(lines(cibOf({ resources: SHOP + disk, constraints: AFTER_DISK }))).toEqual([
