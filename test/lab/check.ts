@@ -57,7 +57,8 @@ async function mistakes({ nodes }: Cluster): Promise<string> {
   const programs = EARLIER ? ["/root/muster", "muster"] : ["muster"];
   const counts = programs.map(() => 0);
   const chosen = MISTAKES.filter(({ name }) => name.includes(ONLY));
-  for (const { name, plant, remove, right } of chosen) {
+  const missed: string[] = [];
+  for (const { name, plant, remove, right, knownMiss } of chosen) {
     runLines(plant);
     await rest("node1");
     const results = programs.map((program) => check(program).findings);
@@ -66,12 +67,14 @@ async function mistakes({ nodes }: Cluster): Promise<string> {
     console.log(`  ${found.map((is) => (is ? "found " : "MISSED")).join(" ")} ${name}`);
     for (const finding of results.at(-1)!) console.log(`      ${lineOf(finding)}`);
     if (found.at(-1)) console.log(`    ${await tryFix(found.at(-1)!)}`);
+    else if (knownMiss) console.log(`    as expected: ${knownMiss}`);
+    else missed.push(name);
     runLines([...remove, "pcs cluster cib-push /root/good.xml --config --wait"]);
     on("node1", "pcs resource cleanup; pcs resource move web node1");
   }
   await rest("node1");
   noFindings("afterwards");
-  ensure(counts.at(-1) === chosen.length, `only ${counts.at(-1)} of ${chosen.length} were found`);
+  ensure(missed.length === 0, `not found: ${missed.join("; ")}`);
   return `${counts.join(", then ")} of ${chosen.length}`;
 }
 

@@ -1,5 +1,6 @@
 # PostgreSQL with streaming replication on three nodes. The address is where the primary is.
 # Set up the replication first; the agent's manual page, ocf_heartbeat_pgsql(7), tells how.
+# Set wal_keep_size, or a standby that was away may be unable to catch up.
 
 resource-defaults:
   resource-stickiness: 1000

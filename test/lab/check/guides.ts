@@ -73,6 +73,7 @@ export async function databaseGuide(nodes: string[]): Promise<void> {
     must(
       node,
       `echo "listen_addresses = '*'" >>${settings}/postgresql.conf
+      echo 'wal_keep_size = 1GB' >>${settings}/postgresql.conf
       echo 'host replication replicator samenet trust' >>${settings}/pg_hba.conf`,
     );
   must(

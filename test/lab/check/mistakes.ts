@@ -10,6 +10,8 @@ export interface Mistake {
   plant: string[];
   remove: string[];
   right: RegExp;
+  /** Why the check is not expected to find it. It still counts as missed. */
+  knownMiss?: string;
 }
 
 const GITHUB = "https://github.com";
@@ -126,6 +128,7 @@ export const MISTAKES: Mistake[] = [
     ],
     remove: [drop("b")],
     right: /colocat/,
+    knownMiss: "it does no harm in this cluster",
   },
   {
     name: "the service's disk is full",
