@@ -144,7 +144,7 @@ function compareResidents(a: Recording, b: Recording): string[] {
   for (const { events, begunEarlier } of stretches) {
     count(`${pair}: stretches compared`);
     count(`${pair}: events in them`, events);
-    count(`${pair}: stock messages begun before a merge, and heard on one side only`, begunEarlier);
+    count(`${pair}: messages begun before a merge, and heard on one side only`, begunEarlier);
   }
   return stretches
     .filter(({ agree }) => !agree)

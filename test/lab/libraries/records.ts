@@ -89,12 +89,26 @@ function wentTogether(one: Stretch, other: Stretch, nodes: number[]): boolean {
 /**
  * Corosync finishes a message that a new ring has cut in two, and nodes that lack its beginning throw
  * it away. So the first message of a stock node that is new to `other` may be missing there.
+ * libcpg does the same with a message in parts, which can be the first of any process on a new node.
  */
 function withoutBegunEarlier(heard: string[], other: Stretch, stock: number[]): string[] {
   const firsts = other.newcomers
     .filter((node) => stock.includes(node))
     .map((node) => heard.find((line) => line.startsWith(`M ${node} `)));
-  return heard.filter((line) => !firsts.includes(line) || other.heard.includes(line));
+  const firstsInParts = firstMessagesInParts(heard).filter((line) =>
+    other.newcomers.some((node) => line.startsWith(`M ${node} `)),
+  );
+  const excused = [...firsts, ...firstsInParts];
+  return heard.filter((line) => !excused.includes(line) || other.heard.includes(line));
+}
+
+/** The first message of each process, if libcpg had to send it in parts. */
+function firstMessagesInParts(lines: string[]): string[] {
+  const messages = lines.filter((line) => line[0] === "M");
+  const bySender = Map.groupBy(messages, (line) => line.split(" ", 3).join());
+  return [...bySender.values()]
+    .map(([first]) => first!)
+    .filter((line) => Number(line.split(" ")[3]) > 2 ** 20);
 }
 
 /** One entry for each stretch in which both clients' nodes were in the same partition. */
@@ -135,15 +149,12 @@ export function comparePiece(piece: Recording, whole: Recording): PieceCompariso
     lines.filter((line) => /^[MCR] /.test(line)),
   );
   const at = own.length === 0 ? 0 : all.indexOf(own[0]!);
-  const senders = new Set<string>();
+  const excused = firstMessagesInParts(all.slice(at));
   let [next, joinedBetweenParts] = [0, 0];
   for (const line of all.slice(at)) {
     if (next === own.length) break;
-    const [kind, node, pid, length] = line.split(" ");
-    const isFirst = kind === "M" && !senders.has(`${node} ${pid}`);
-    if (isFirst) senders.add(`${node} ${pid}`);
     if (line === own[next]) next += 1;
-    else if (isFirst && Number(length) > 2 ** 20) joinedBetweenParts += 1;
+    else if (excused.includes(line)) joinedBetweenParts += 1;
     else return { joinedBetweenParts, agree: false };
   }
   return { joinedBetweenParts, agree: at >= 0 };
