@@ -62,6 +62,8 @@ if [[ -f $rpm ]]; then
   fresh
   in_root apt-get -qq update
   in_root apt-get -qq -y --no-install-recommends install rpm >"$work/apt.log" 2>&1 || { tail -5 "$work/apt.log"; fail "no rpm to be had"; }
+  # As on Red Hat. Without system-auth, the package edits its PAM file for SUSE, and rpm keeps a copy of that.
+  mkdir "$work/root/etc/sysconfig"; touch "$work/root/etc/pam.d/system-auth"
   listing >"$work/before"
   cp "$rpm" "$work/root/tmp/muster.rpm"
   # The root's libc is Debian's: rpm knows nothing of it.

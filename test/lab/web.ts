@@ -10,11 +10,10 @@ import { rest } from "./services.ts";
 const SITE = "https://node1:2224";
 /** The differences that api-reference.md tells. */
 const TOLD = /^ha_cluster_(corosync_rings|pacemaker_maintenance_mode_enabled)|clone="pair-clone"/;
-/** The lab has no disks: both sides read these in the place of the real tools. */
+/** The lab has no DRBD: both sides read this in the place of its tool's output. */
 const DRBD = `[{"name":"r0","role":"Primary","devices":[{"volume":0,"disk-state":"UpToDate","quorum":true,"read":1,"written":2,
 "al-writes":3,"bm-writes":4,"upper-pending":5,"lower-pending":6}],"connections":[{"peer-node-id":1,"peer-role":"Secondary",
 "peer_devices":[{"volume":0,"peer-disk-state":"Inconsistent","received":7,"sent":8,"pending":9,"unacked":10,"percent-in-sync":99.5}]}]}]`;
-const SBD = "Timeout (watchdog) : 5\nTimeout (msgwait)  : 10";
 
 const curl = (words: string): string => on("node1", `curl -sk -m 60 ${words}`).out;
 const scrape = (port = 9664): string => curl(`http://127.0.0.1:${port}/metrics`);
@@ -45,15 +44,15 @@ async function besideExporter(): Promise<string> {
   ensure(exporter !== undefined, "MUSTER_EXPORTER is not set");
   lab("put", "node1", exporter, "/root/exporter");
   install(["node1"], "/usr/sbin/drbdsetup", `#!/bin/sh\necho '${DRBD}'\n`);
-  install(["node1"], "/usr/sbin/sbd", `#!/bin/sh\n[ $2 = /dev/good ] && echo '${SBD}'\n`);
+  must("node1", "truncate -s 1M /srv/good /srv/bad && sbd -d /srv/good create");
   must(
     "node1",
-    `echo 'SBD_DEVICE="/dev/good;/dev/bad"' >/etc/default/sbd; chmod +x /root/exporter
+    `echo 'SBD_DEVICE="/srv/good;/srv/bad"' >/etc/default/sbd; chmod +x /root/exporter
     systemd-run /root/exporter --web.listen-address=127.0.0.1:9665 --sbd-config-path=/etc/default/sbd`,
   );
   await until("the exporter answers", () => samples(9665).size > 0, 60);
   const [theirs, ours] = [samples(9665), samples(9664)];
-  must("node1", "rm /etc/default/sbd /usr/sbin/sbd /usr/sbin/drbdsetup");
+  must("node1", "rm /etc/default/sbd /usr/sbin/drbdsetup");
   const [missing, more] = [[...theirs.difference(ours)], [...ours.difference(theirs)]];
   const untold = more.filter((line) => !TOLD.test(line));
   ensure(

@@ -49,12 +49,13 @@ const WITHOUT_ONE = [
 ];
 
 /**
- * Keys of Corosync's services that muster does not have, and two that muster's map always has:
- * Corosync drops `bindnetaddr` at a reload, and has `wait_for_all_status` only with that option.
+ * Keys of Corosync's services that muster does not have, and three that muster's map always has:
+ * Corosync drops `bindnetaddr` at a reload, has `wait_for_all_status` only with that option, and the port of a link only since 3.1.10.
  */
 const OTHER_KEYS = new RegExp(
   "^(internal_configuration.service.[467].|resources.|runtime.services.(mon|pload|wd).|" +
-    "runtime.votequorum.wait_for_all_status|totem.interface.0.bindnetaddr).*\\n",
+    "runtime.votequorum.wait_for_all_status|totem.interface.0.bindnetaddr|" +
+    "runtime.config.totem.interface.0.mcastport).*\\n",
   "gm",
 );
 
