@@ -14,6 +14,7 @@ import {
 } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Journal, Notes } from "../journal.ts";
+import { detached } from "./detached.ts";
 
 /** Beyond so many, those that were deleted first are forgotten. */
 const MOST_DELETED = 10_000;
@@ -104,11 +105,6 @@ export class DeletedResources {
     if (this.#stops.size > 0)
       for (const action of graph.descendants("rsc_op")) this.restoreStop(action);
   }
-}
-
-/** A copy with strings of its own. A string that was parsed from a CIB keeps that CIB's whole text in memory. */
-function detached<T>(value: T): T {
-  return JSON.parse(JSON.stringify(value));
 }
 
 /** The longest timeout of the operation defaults, which may be deleted in the same change. Their rules are not evaluated. */

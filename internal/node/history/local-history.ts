@@ -26,6 +26,7 @@ import {
 import { type AgentId, OpStatus } from "../../executor/mod.ts";
 import { Element, xpathLiteral } from "../../xml/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
+import { detached } from "./detached.ts";
 import { FailedStops } from "./failed-stops.ts";
 import { ORIGIN } from "./operation-records.ts";
 
@@ -168,19 +169,17 @@ export class LocalHistory {
 
   /** `marks` belong to the erasure, and are repeated with it. */
   erase(resource: string, marks: CibChange[]): CibChange[] {
-    if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
+    if (this.#known.delete(resource)) remember(this.#forgotten, resource, null);
     this.#begunAnew.delete(resource);
     const changes = [this.#deletion(resource), ...marks];
-    this.#erasures.set(resource, changes);
-    for (const notes of [this.#erasures, this.#forgotten])
-      if (notes.size > MOST_ERASURES) notes.delete(notes.keys().next().value!);
+    remember(this.#erasures, resource, changes);
     return changes;
   }
 
   eraseMonitor(resource: string, key: string): CibChange[] {
     this.#known.get(resource)?.entries.delete(key);
     const changes = [this.#deletion(resource, key), ...this.markCancelled(resource, key)];
-    this.#erasures.set(key, changes);
+    remember(this.#erasures, key, changes);
     return changes;
   }
 
@@ -272,8 +271,13 @@ export class LocalHistory {
   #deletion(resource: string, entry?: string): CibChange {
     const path = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
     const xpath = entry === undefined ? path : `${path}/lrm_rsc_op[@id=${xpathLiteral(entry)}]`;
-    return { operation: "delete", scope: "status", xpath };
+    return { operation: "delete", scope: "status", xpath: detached(xpath) };
   }
+}
+
+function remember<Note>(notes: Map<string, Note>, id: string, note: Note): void {
+  notes.set(detached(id), note);
+  if (notes.size > MOST_ERASURES) notes.delete(notes.keys().next().value!);
 }
 
 /** What ended last, leaving recurring operations aside. */
