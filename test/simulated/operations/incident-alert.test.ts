@@ -171,3 +171,15 @@ test("while the DC has lost the clients' network, another node sends", () => {
   expect(sendersDuring(200_000)).toEqual([dc]);
   expect(agent.periods).toBe(1);
 });
+
+test("the node that stands in for the DC waits for the end of a slow move", () => {
+  const { cluster, agent, dc } = withAlert(() => new Site().cluster);
+  const { world } = cluster;
+  agent.periods = 0;
+  world.script("*/web/start", { takesMs: 30_000 });
+  for (const node of [dc, ...world.where("address")]) world.clients.unplugged.add(node);
+  cluster.run(25_000);
+  expect(agent.periods).toBe(0);
+  cluster.run(25_000);
+  expect(agent.periods).toBe(1);
+});
