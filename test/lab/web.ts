@@ -5,6 +5,7 @@
 import { ensure, runChecks } from "./checks.ts";
 import { install, lab, must, on, until } from "./machines.ts";
 import { logIn, makeReader, SECRET } from "./reader.ts";
+import { addHardware, DISKS } from "./sbd/hardware.ts";
 import { rest } from "./services.ts";
 
 const SITE = "https://node1:2224";
@@ -44,10 +45,12 @@ async function besideExporter(): Promise<string> {
   ensure(exporter !== undefined, "MUSTER_EXPORTER is not set");
   lab("put", "node1", exporter, "/root/exporter");
   install(["node1"], "/usr/sbin/drbdsetup", `#!/bin/sh\necho '${DRBD}'\n`);
-  must("node1", "truncate -s 1M /srv/good /srv/bad && sbd -d /srv/good create");
+  await addHardware(["node1"]);
+  const [good, blank] = DISKS;
+  must("node1", `sbd -d ${good} create`);
   must(
     "node1",
-    `echo 'SBD_DEVICE="/srv/good;/srv/bad"' >/etc/default/sbd; chmod +x /root/exporter
+    `echo 'SBD_DEVICE="${good};${blank}"' >/etc/default/sbd; chmod +x /root/exporter
     systemd-run /root/exporter --web.listen-address=127.0.0.1:9665 --sbd-config-path=/etc/default/sbd`,
   );
   await until("the exporter answers", () => samples(9665).size > 0, 60);
@@ -111,3 +114,5 @@ await runChecks({ nodes: 3, prepare }, [
   { name: "link", run: link },
   { name: "losses", run: losses, spoils: true },
 ]);
+// The disks end with this process.
+process.exit();
