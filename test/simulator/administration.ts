@@ -121,6 +121,14 @@ const confirm = fromPeer(({ cluster }, target, peer) => {
   };
 });
 
+/** This completes the removal of a node that corosync.conf no longer lists, which vouches that it is off (L5). */
+const erase: Command = ({ admin, cluster }) => {
+  const { nodes } = cluster.ring.files.plan;
+  for (const { name } of cluster.machines.filter(({ nodeId }) => !nodes.includes(nodeId)))
+    for (const tell of cluster.onConfirmed) tell(name, "off");
+  return admin.erase();
+};
+
 function nodeMode(mode: NodeMode): Command {
   return (stage, [name = "", value]) => {
     const [machine] = machines(stage, [name]);
@@ -164,7 +172,7 @@ export const ADMINISTRATION: Readonly<Record<string, Command>> = {
     return nothing;
   },
   remove: ({ admin }, [resource = ""]) => admin.remove(resource),
-  erase: ({ admin }) => admin.erase(),
+  erase,
   services,
   "stop-cluster": stopCluster,
   fence,

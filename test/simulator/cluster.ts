@@ -113,7 +113,10 @@ export class SimulatedCluster {
       options.packets === true
         ? new TotemRing(this.queue, random, nodes, "simulated", this.twoNode, broke)
         : new SimulatedRing(this.queue, random, nodes, "simulated", this.twoNode);
-    if (this.ring instanceof TotemRing) this.ring.files.plan.tieBreaker = options.tieBreaker;
+    if (this.ring instanceof TotemRing) {
+      this.ring.files.plan.tieBreaker = options.tieBreaker;
+      this.ring.onKnownLimit = (text) => this.knownLimits.push(text);
+    }
     if (options.qdevice !== undefined) {
       if (!(this.ring instanceof TotemRing)) throw new Error("a quorum device needs 'packets'");
       this.quorumDevices = new QuorumDevices(this.queue, random, (...line) => this.note(...line));

@@ -63,6 +63,7 @@ export class TotemRing implements Ring {
   #weather: Weather | null = null;
   #garbledPercent = 0;
   /** Told when our code throws an error in a ring. */
+  onKnownLimit: (text: string) => void = () => {};
   readonly #broke: (nodeId: number, error: unknown) => void;
 
   constructor(
@@ -281,13 +282,23 @@ export class TotemRing implements Ring {
     return this.#stations.get(nodeId)!;
   }
 
+  #hasUnlistedMember(): boolean {
+    const { nodes } = this.files.plan;
+    return nodes
+      .flatMap((nodeId) => this.#station(nodeId).life?.member.lastQuorum?.members ?? [])
+      .some((member) => !nodes.includes(member));
+  }
+
   #ports(station: Station): Omit<MemberPorts, "loopback" | "readFile"> {
     return {
       storeRingSeq: (seq) => {
         station.ringSeq = seq;
       },
       log: () => {},
-      end: (why) => this.#broke(station.nodeId, `ends as ${why}`),
+      end: (why) =>
+        why === "outdated" && this.#hasUnlistedMember()
+          ? this.onKnownLimit(`L13, node${station.nodeId} starts while a removed node is a member`)
+          : this.#broke(station.nodeId, `ends as ${why}`),
       reconfigured: () => this.#toEngine(station, { type: "hello", ...station.life!.member.hello }),
       silent: (silence) => this.#toEngine(station, { type: "silent", silence }),
       viewChanged: () => this.#devices?.viewChanged(station.nodeId),

@@ -101,3 +101,48 @@ test.each([
   expect(violations).toEqual([]);
   expect(knownLimits.map((text) => text.split(",")[0])).toEqual(limits);
 });
+
+const REMOVAL_DURING_A_BOOT = [
+  "seed 232130817",
+  "reboot 12000",
+  "packets",
+  "disks 3",
+  "at 335544: fence node3 for 13902",
+  "at 347114: power-off node1 for 23577",
+  "at 347359: unlist node1",
+];
+
+test("L13 is named when a node boots while a removed node is still a member", () => {
+  const { violations, knownLimits } = play([...REMOVAL_DURING_A_BOOT, "at 400000: end"], {
+    disks: true,
+  });
+  expect(violations).toEqual([]);
+  expect(knownLimits[0]).toMatch(/^L13, node3 /);
+});
+
+test("a dead node that is removed from corosync.conf and from the CIB is owed no fencing", () => {
+  const erased = [
+    "at 353403: sbd-disk node1 1,2 fails for 31781",
+    "at 353403: sbd-disk node2 3 takes=6417 for 17819",
+    "at 355570: fence node1 for 47551",
+    "at 364021: erase for 14737",
+    "at 400000: set-property",
+    "at 410000: end",
+  ];
+  expect(play([...REMOVAL_DURING_A_BOOT, ...erased], { disks: true }).violations).toEqual([]);
+});
+
+test("results that waited for a membership change may follow the history that holds them", () => {
+  const lines = [
+    "seed 232130853",
+    "reboot 11000",
+    "watchdog 15000",
+    "power-check",
+    "at 62904: power-device node4 stale on for 5039",
+    "at 63117: power-device node1 stale off for 47649",
+    "at 65766: pause node1 for 634",
+    "at 66646: pause node4 for 1984",
+    "at 80000: end",
+  ];
+  expect(play(lines, { powerCheck: true }).violations).toEqual([]);
+});
