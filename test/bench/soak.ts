@@ -6,11 +6,15 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { askControl } from "../../internal/host/qdevice/mod.ts";
 import { Cluster } from "../harness/cluster.ts";
 import { distFolder } from "../harness/debian-root.ts";
 import { median } from "./median.ts";
 
-const ROUNDS = Number(process.argv[2] ?? 600);
+/** The runtime compiles the engines' code for about 400 rounds, which must be over before the first figure is taken. */
+const ROUNDS = Number(process.argv[2] ?? 1200);
+/** For the page and the arbitrator, whose code is compiled only after some thousand requests. */
+const REQUESTS_PER_ROUND = 10;
 const RESOURCES = 20;
 /** A line of progress gives the medians over this many rounds. */
 const PROGRESS_ROUNDS = 100;
@@ -81,6 +85,15 @@ async function round(number: number): Promise<void> {
   await run(node, "pcs resource cleanup");
 }
 
+async function askSmallDaemons(loadPage: () => Promise<void>): Promise<void> {
+  const socket = join(cluster.root("arbitrator"), "run/corosync-qnetd/corosync-qnetd.sock");
+  for (let request = 0; request < REQUESTS_PER_ROUND; request++) {
+    const status = await askControl(socket, "status");
+    if (!status.ok) throw new Error(`the arbitrator does not answer: ${status.error}`);
+    await loadPage();
+  }
+}
+
 function daemons(sbd: number): Map<string, number> {
   const found = new Map([["node2 sbd", sbd]]);
   for (const pid of cluster.leftovers()) {
@@ -133,7 +146,7 @@ for (let at = 0; at < RESOURCES; at++)
   await run("node1", `pcs resource create r${at} ocf:pacemaker:Dummy op monitor interval=30s`);
 console.log(`round, minute, and MB of ${watched.map(({ name }) => name).join(", ")}`);
 for (let number = 1; number <= ROUNDS; number++) {
-  await Promise.all([round(number), loadPage()]);
+  await Promise.all([round(number), askSmallDaemons(loadPage)]);
   for (const { pid, samples } of watched) samples.push(privateMegabytes(pid));
   if (number % PROGRESS_ROUNDS > 0) continue;
   const sizes = watched.map(({ samples }) => median(samples.slice(-PROGRESS_ROUNDS)).toFixed(1));

@@ -1,4 +1,4 @@
-/** What `release-check -- --all` adds: every other program of the lab. It takes most of a day. */
+/** What `release-check -- --all` adds: every other program of the lab, and the soak. It takes most of a day. */
 import { existsSync } from "node:fs";
 import {
   FIRST_SEED,
@@ -104,6 +104,7 @@ const OF_PACKAGES: Step[] = [
 
 /** These judge times, keep the cores busy or run several labs, so nothing runs beside them. */
 const ALONE: Step[] = [
+  { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts` },
   inLab("pager-busy", "pager routine 60 --busy"),
   inLab("health-busy", "health local busy-cores"),
   ...["two-nodes", "load", "hammer"].map(ours),

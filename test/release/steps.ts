@@ -106,9 +106,6 @@ const ON_THE_HOST: Step[] = [
   },
 ];
 
-/** In a shorter run the daemons are still warming up, which cannot be told from a leak. */
-const SOAK: Step = { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts 360` };
-
 /** Their results do not depend on time, so they give way to the others. */
 const COMPUTED: Step[] = [
   { name: "forecast", command: "nice -n 19 bun test/sim/forecast.ts" },
@@ -158,4 +155,4 @@ const OF_PACKAGES: Step[] = [
 ];
 
 /** The queues run beside each other, because the steps on machines mostly wait. */
-export const QUEUES: Step[][] = [ON_THE_HOST, [SOAK], COMPUTED, ON_DEBIAN_13, OF_PACKAGES];
+export const QUEUES: Step[][] = [ON_THE_HOST, COMPUTED, ON_DEBIAN_13, OF_PACKAGES];
