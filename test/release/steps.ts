@@ -1,5 +1,6 @@
 /** What a release needs. Each command runs in bash, from the top of the repository. */
 import { existsSync } from "node:fs";
+import { clusterOwner } from "../../internal/host/os/ownership.ts";
 import { unusable } from "../lab/machines.ts";
 import { RELEASES } from "../upgrade/packages.ts";
 
@@ -22,7 +23,7 @@ const shared: Need = () =>
     ? null
     : "MUSTER_SHARED must name the folder with the recordings of the originals";
 const clusterUser: Need = () =>
-  Bun.spawnSync(["getent", "passwd", "hacluster"]).success ? null : "the user hacluster must exist";
+  clusterOwner() === null ? "the user hacluster and the group haclient must exist" : null;
 export const programs = (...names: string[]): Need[] =>
   names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
 const libraries = (...names: string[]): Need[] =>
