@@ -62,8 +62,8 @@ export class TotemRing implements Ring {
   #cuts = new Set<string>();
   #weather: Weather | null = null;
   #garbledPercent = 0;
-  /** Told when our code throws an error in a ring. */
   onKnownLimit: (text: string) => void = () => {};
+  /** Told when our code throws an error in a ring. */
   readonly #broke: (nodeId: number, error: unknown) => void;
 
   constructor(
