@@ -57,8 +57,9 @@ export class HistoryWatch {
         };
         this.#last.set(name, last);
       }
+      if (!reached) continue;
       // After a membership change a node sends its whole history, and then the results that had to wait.
-      if (!reached || (machine.node?.waitingChanges ?? 0) > 0) continue;
+      if (last.inherited === null && (machine.node?.waitingChanges ?? 0) > 0) continue;
       const state = cib.first("status")?.child("node_state", String(nodeId)) ?? null;
       this.#compare(name, last, state?.first("lrm") ?? null);
     }
