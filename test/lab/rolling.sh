@@ -127,7 +127,7 @@ faults)
   [[ $(boots) == "$before" ]] || fail "a further node was taken down"
   within 60 sql 'select 1'
   says 0 'node3, now online$' node1 'muster rolling cancel'
-  says 1 'no quorum' node1 'muster node can-stop node3 --wait 5'
+  says 1 'no quorum' node1 'crm_resource --wait --timeout 120s; muster node can-stop node3 --wait 5'
   power_on node2
   on node1 'muster node can-stop node3 --wait 120 --save /root/health'
   says 0 'has finished' node1 'muster rolling restart node3 --yes'
