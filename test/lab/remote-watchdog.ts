@@ -2,7 +2,8 @@
  * A remote node that has no fence device but its watchdog: Pacemaker's daemon and sbd in an emulated
  * machine, since sbd resets the kernel that it runs on.
  * Usage: [SBD=/PATH] LAB_DEB=PACKAGE.deb bun test/lab/remote-watchdog.ts local|reference [CHECK …]
- * Debian 13's sbd never resets a remote node, so the cluster has to wait. SBD names one that does.
+ * Debian 13's sbd resets a remote node only when its daemon dies, so the cluster has to wait.
+ * SBD names one that also resets a node that is cut off.
  */
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
 import { lab, must, on, peek } from "./machines.ts";
@@ -79,14 +80,16 @@ const isReset: Outcome = async (cluster) => {
   return `off, and its service elsewhere after ${Math.round(tookS)} s`;
 };
 
-const isWaitedFor: Outcome = async (cluster) => {
-  await Bun.sleep(6 * WATCHDOG_S * 1000);
-  ensure(isPowered(), "this sbd has reset the machine");
-  ensure(!hasMoved(cluster), "its service is active twice");
-  must(HOST, "virsh destroy vm");
-  pcs("stonith confirm guest --force");
-  return `waited for; once confirmed ${await isReset(cluster)}`;
-};
+function isWaitedFor(machine: "on" | "off"): Outcome {
+  return async (cluster) => {
+    await Bun.sleep(6 * WATCHDOG_S * 1000);
+    ensure(isPowered() === (machine === "on"), `with this sbd, the machine should be ${machine}`);
+    ensure(!hasMoved(cluster), "its service has moved without fencing");
+    if (machine === "on") must(HOST, "virsh destroy vm");
+    pcs("stonith confirm guest --force");
+    return `waited for; once confirmed ${await isReset(cluster)}`;
+  };
+}
 
 function livesOn(service: "moves" | "stays"): Outcome {
   return async (cluster) => {
@@ -119,11 +122,12 @@ function trial(
   return { name, run };
 }
 
-const isLost = SBD === undefined ? isWaitedFor : isReset;
+const isLost = SBD === undefined ? isWaitedFor("on") : isReset;
+const hasDied = SBD === undefined ? isWaitedFor("off") : isReset;
 
 await runChecks({ nodes: 3, prepare }, [
   trial("cut", isLost, () => lab("cut", HOST)),
-  trial("kill-daemon", isLost, () => inGuest("systemctl kill -s KILL pacemaker_remote")),
+  trial("kill-daemon", hasDied, () => inGuest("systemctl kill -s KILL pacemaker_remote")),
   trial("hang-daemon", isLost, () => inGuest("systemctl kill -s STOP pacemaker_remote")),
   trial("stop", livesOn("moves"), () => inGuest("systemctl stop pacemaker_remote")),
   trial("restart-driver", livesOn("stays"), () => must("node3", "systemctl restart pacemaker")),
