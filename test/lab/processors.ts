@@ -57,6 +57,8 @@ async function refusesAvx2(): Promise<string> {
 const SANDBOX = `ip link set lo up
 mount -t binfmt_misc none /proc/sys/fs/binfmt_misc
 cat /usr/lib/binfmt.d/qemu-aarch64.conf >/proc/sys/fs/binfmt_misc/register
+# Only root is mapped here, so no file could be given to hacluster or haclient.
+for file in passwd group; do grep ^root: /etc/$file >$file; mount --bind $file /etc/$file; done
 export MUSTER_SANDBOX=$PWD/sandbox
 "$0" sandbox up --nodes 3
 on() { "$0" sandbox exec node1 -- "$@"; }

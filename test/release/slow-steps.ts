@@ -91,15 +91,6 @@ const OF_PACKAGES: Step[] = [
   byItself("install", `test/lab/install.sh ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
   byItself("lint", `bun test/lab/lint.ts ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
   inLab("bare", "bare"),
-  fromOutside(
-    {
-      name: "processors",
-      command:
-        'export MUSTER_DIST="$STEP_FOLDER"/both; packaging/build; bun test/lab/processors.ts',
-      needs: programs("qemu-x86_64-static", "qemu-aarch64-static"),
-    },
-    "MUSTER_SHARED",
-  ),
 ];
 
 /** These judge times, keep the cores busy or run several labs, so nothing runs beside them. */
@@ -109,6 +100,15 @@ const ALONE: Step[] = [
   inLab("health-busy", "health local busy-cores"),
   ...["two-nodes", "load", "hammer"].map(ours),
   ...["softdog", "sbd-watchdog", "bonds", "file-server", "libraries/gfs2"].map(emulated),
+  fromOutside(
+    {
+      name: "processors",
+      command:
+        'export MUSTER_DIST="$STEP_FOLDER"/both; packaging/build; bun test/lab/processors.ts',
+      needs: programs("qemu-x86_64-static", "qemu-aarch64-static"),
+    },
+    "MUSTER_SHARED",
+  ),
   fromOutside(
     onPlatform(
       "selinux",
