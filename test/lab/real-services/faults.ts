@@ -5,8 +5,6 @@ import { allOnline, holderOf } from "../services.ts";
 import type { Service } from "./recipes.ts";
 
 const LIMIT_S = 300;
-const SLOWEST_MONITOR_MS = 12_000;
-const GATHERINGS = 3;
 
 export interface Scene {
   nodes: string[];
@@ -50,14 +48,13 @@ export async function gather(nodes: string[], services: Service[]): Promise<Scen
   const scene = { nodes, services, victim, other: nodes.find((node) => node !== victim)! };
   const strays = (): string[] =>
     services.map(({ name }) => name).filter((name) => holderOf(`${name}-ip`, victim) !== victim);
-  for (let tries = 1; tries <= GATHERINGS && strays().length > 0; tries++) {
+  if (strays().length > 0) {
     forEach(
       scene,
       ({ movable }) => `crm_resource --move -r ${movable} -N ${victim} || [ $? = 108 ]`,
     );
     await whole(scene);
-    // Redis would go back at once, by the scores from before the move. Under load its monitors are late.
-    await Bun.sleep(tries * SLOWEST_MONITOR_MS);
+    for (const { forgetPreferredNode } of services) forgetPreferredNode?.(nodes);
     forEach(scene, ({ movable }) => `crm_resource --clear -r ${movable}`);
     await whole(scene);
   }

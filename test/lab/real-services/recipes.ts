@@ -18,6 +18,8 @@ export interface Service {
   prepare?: (nodes: string[]) => unknown;
   /** Does what its manual leaves to the administrator; true when all copies are in step. */
   tend?: (nodes: string[]) => boolean;
+  /** Keeps it from going back when a move is cleared. */
+  forgetPreferredNode?: (nodes: string[]) => void;
 }
 
 const PATIENT = "op start timeout=180s op stop timeout=180s";
@@ -130,6 +132,10 @@ export const SERVICES: Service[] = [
       nodes.filter((node) => on(node, "redis-cli info replication").out.includes("link_status:up"))
         .length ===
       nodes.length - 1,
+    // At a start, the agent gives the last primary 1000 and the others 1. It never revises these scores.
+    forgetPreferredNode: (nodes) => {
+      for (const node of nodes) must(node, "crm_attribute --promotion=redis --update 1");
+    },
   },
   {
     name: "mariadb",
