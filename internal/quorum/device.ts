@@ -1,5 +1,9 @@
 import { NodeFlag } from "../wire/mod.ts";
 
+/** All that {@link DeviceVote.flags} can hold. */
+export const DEVICE_FLAGS: number =
+  NodeFlag.deviceRegistered | NodeFlag.deviceAlive | NodeFlag.deviceCastVote;
+
 /** What this node's corosync-qdevice has said. It exists while that daemon is registered. */
 export class DeviceVote {
   /** It has polled lately. */

@@ -13,7 +13,7 @@ import {
   sameRing,
   VoteQuorumFn,
 } from "../wire/mod.ts";
-import { DeviceVote } from "./device.ts";
+import { DEVICE_FLAGS, DeviceVote } from "./device.ts";
 import { winsTie } from "./tie.ts";
 import type { QuorumFlag, QuorumNode, QuorumOptions, QuorumOutput, QuorumStatus } from "./types.ts";
 
@@ -359,7 +359,13 @@ export class VoteQuorum implements SyncService {
       this.#waitForAll = false;
       this.#recalculate(false, false);
     }
-    if (changed && !this.#syncing) this.#report();
+    if (this.#syncing) return;
+    if (info.nodeId === this.#me) {
+      // A synchronization overtakes queued messages, so the last one delivered may be outdated.
+      this.#toldDeviceFlags = info.flags & DEVICE_FLAGS;
+      this.#tellDeviceFlags();
+    }
+    if (changed) this.#report();
   }
 
   /** A minority that shrank would get a quorum of its own. A new ring may not have been counted yet. */
