@@ -52,6 +52,8 @@ export class Group {
   #live = false;
   /** The CIB was agreed on, and changed since, with quorum only. */
   #quorate: boolean;
+  /** The members agreed with quorum, but a voter whose engine is absent may have a copy that has to win. */
+  #awaitsVoters = false;
   /** See {@link Offer.asStored}. */
   #asStored: boolean;
   /** Of our last message that was sent, and of the last that came back. */
@@ -277,7 +279,9 @@ export class Group {
     this.lineage.agreed(offers, holders);
     this.checkCharge();
     this.#live = true;
-    this.#quorate = this.#parts.membership.quorum?.quorate ?? false;
+    const quorate = this.#parts.membership.quorum?.quorate ?? false;
+    this.#awaitsVoters = quorate && this.replica.changedWithoutQuorum && !this.#hasOwnQuorum;
+    this.#quorate = quorate && !this.#awaitsVoters;
     if (this.#quorate) this.replica.confirmed();
     if (this.#quorate || replaced) this.#asStored = false;
     if (replaced) this.outbox.replaced();
@@ -301,8 +305,13 @@ export class Group {
     const quorate = this.#parts.membership.quorum?.quorate ?? false;
     const applied = this.replica.apply(message.requests, quorate, message.reason === "client");
     if (applied.configChanged) this.#recordChange(applied.before, message);
-    if (applied.changed && !quorate) this.#quorate = false;
-    if (applied.changed && !this.#quorate && this.#hasOwnQuorum) {
+    if (applied.changed && !quorate) {
+      this.#quorate = false;
+      this.#awaitsVoters = false;
+    }
+    // The tool is told that its change was made with quorum, so it has to count as one.
+    const endsWait = this.#awaitsVoters && applied.configChanged && isByTool(message);
+    if (applied.changed && !this.#quorate && (this.#hasOwnQuorum || endsWait)) {
       this.#quorate = true;
       this.replica.confirmed();
     }
@@ -311,12 +320,15 @@ export class Group {
     this.#parts.inbox.changed(from.nodeId, message, applied);
   }
 
-  /** Only the requests of a tool name a user. */
-  #recordChange(before: Element, { requests }: ChangeMessage): void {
+  #recordChange(before: Element, message: ChangeMessage): void {
     const from = ownBaseline(before);
-    if (!requests.some(({ user }) => user !== undefined))
-      return this.lineage.changedByCluster(from);
+    if (!isByTool(message)) return this.lineage.changedByCluster(from);
     const members = this.#members.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
     this.lineage.changedByTool(from, members, this.#inCharge);
   }
+}
+
+/** Only the requests of a tool name a user. */
+function isByTool({ requests }: ChangeMessage): boolean {
+  return requests.some(({ user }) => user !== undefined);
 }

@@ -83,6 +83,11 @@ export class Replica {
     return this.#baseline;
   }
 
+  /** The configuration has changes that no quorum has confirmed. */
+  get changedWithoutQuorum(): boolean {
+    return this.#baseline !== null && compareBaselines(ownBaseline(this.#cib), this.#baseline) > 0;
+  }
+
   /** Members hold the same CIB and apply changes. */
   get synced(): boolean {
     return this.#synced;

@@ -86,6 +86,56 @@ test.each([
   );
 });
 
+/** A minority misses some changes and makes three without quorum. Then all boot, and its engines come first. */
+function minorityStartsFirst(nodes: number, missedCount: number) {
+  const site = new SplitCluster({ nodes, seed: 1 });
+  const { cluster } = site;
+  const majority = cluster.machines.slice(0, (nodes + 1) / 2);
+  const minority = cluster.machines.slice(majority.length);
+  for (const machine of minority) machine.shutDown();
+  cluster.run(30_000);
+  const missed = site.change(majority[0]!, missedCount);
+  for (const machine of cluster.machines) machine.powerOff();
+  for (const machine of minority) machine.powerOn();
+  cluster.run(30_000);
+  const withoutQuorum = site.change(minority[0]!, 3);
+  expect([missed.length, withoutQuorum.length]).toEqual([missedCount, 3]);
+  for (const machine of minority) machine.powerOff();
+  for (const machine of majority) machine.engineHeld = true;
+  for (const machine of cluster.machines) machine.powerOn();
+  cluster.run(5_000);
+  const startTheRest = () => {
+    for (const machine of majority) {
+      machine.engineHeld = false;
+      machine.startEngine();
+    }
+    site.meet();
+  };
+  return { site, first: minority[0]!, missed, withoutQuorum, startTheRest };
+}
+
+test.each([3, 5])(
+  "changes without quorum lose although their engines start first, %d nodes",
+  (nodes) => {
+    const { site, missed, withoutQuorum, startTheRest } = minorityStartsFirst(nodes, 1);
+    startTheRest();
+    expect(site.kept([...missed, ...withoutQuorum])).toEqual(missed);
+  },
+);
+
+test("changes without quorum stay if their node has missed nothing", () => {
+  const { site, withoutQuorum, startTheRest } = minorityStartsFirst(3, 0);
+  startTheRest();
+  expect([site.kept(withoutQuorum), site.told()]).toEqual([withoutQuorum, []]);
+});
+
+test("a change with quorum counts although the other voters' engines have not started", () => {
+  const { site, first, startTheRest } = minorityStartsFirst(3, 1);
+  const latest = site.change(first, 1);
+  startTheRest();
+  expect([site.kept(latest).length, site.told()]).toEqual([1, ["node1", "node2"]]);
+});
+
 test("only a change of the configuration without quorum is marked in the answer", () => {
   const { cluster } = new SplitCluster({ nodes: 3, seed: 1 });
   cluster.fencing = "fails";
