@@ -75,6 +75,7 @@ const DATA = [
 ];
 
 const messages: { kind: string }[] = [];
+const incident = (): unknown => messages.find(({ kind }) => kind === "incident");
 const webhook = Bun.serve({
   hostname: "127.0.0.1",
   port: 0,
@@ -137,7 +138,6 @@ async function store(): Promise<void> {
 async function alerts(dist: string): Promise<unknown[]> {
   messages.length = 0;
   await must(dist, "muster alert test; crm_resource --fail -r app -N node1");
-  const incident = (): unknown => messages.find(({ kind }) => kind === "incident");
   await until("the incident is reported", PATIENCE_MS, () => incident() !== undefined);
   await must(dist, "pcs resource cleanup");
   return [messages.find(({ kind }) => kind === "test"), incident()];
@@ -198,7 +198,10 @@ try {
   await store();
   const before = await answers(OLD);
   await must(OLD, POWER_OFF);
+  messages.length = 0;
   await must(NEW, "env -u MUSTER_ROOT muster sandbox up");
+  // Otherwise this message could be taken for that of the failure which is caused later.
+  await until("the restarted pair reports", PATIENCE_MS, () => incident() !== undefined);
   for (const [what, now] of await answers(NEW)) report(what, before.get(what)!, now);
   await must(NEW, POWER_OFF);
   report("the SBD watcher's record", ...(await watcherRecords()));
