@@ -40,6 +40,7 @@ const COMMANDS: OptionSpec[] = [
     long: "empty",
     short: "a",
     value: "optional",
+    neverJoined: true,
     help: "Print an empty CIB",
     group: "Commands",
   },

@@ -113,14 +113,19 @@ async function status(tool: ToolRun, node: string): Promise<number> {
   return ExitCode.OK;
 }
 
+const ENGINE_STATES = {
+  starting: ["starting_daemons", "Pacemaker daemons are being started"],
+  running: ["running", "Pacemaker is running"],
+  disconnected: ["running", "Pacemaker is running"],
+  stopping: ["shutting_down", "Pacemaker daemons are shutting down"],
+} as const;
+
 async function engine(tool: ToolRun): Promise<number> {
   const answer = await callEngine("info", {}, timeout(tool));
   if (!answer.ok) return refused(tool, answer.error);
-  const state = answer.value.state === "starting" ? "starting_daemons" : "running";
+  const [state, meaning] = ENGINE_STATES[answer.value.state];
   const now = new Date().toISOString().replace("T", " ").replace(/\.\d+/, "");
   const quiet = isGiven(tool.options, "quiet");
-  const meaning =
-    state === "running" ? "Pacemaker is running" : "Pacemaker daemons are being started";
   tool.output.info(quiet ? state : `Status of pacemakerd: '${meaning}' (last updated ${now})`);
   const facts = { sys_from: "pacemakerd", state, last_updated: now };
   tool.output.add(new Element("pacemakerd", facts));

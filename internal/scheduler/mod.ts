@@ -26,6 +26,6 @@ export { concessionNotices } from "./safety/replan.ts";
 export { decide, type ScheduleResult, schedule, unpackStatus } from "./schedule.ts";
 export { failCount } from "./unpack/fail-count.ts";
 export { resourceParameters } from "./unpack/meta.ts";
-export { compareAge } from "./unpack/op-age.ts";
+export { compareAge, sortByAge } from "./unpack/op-age.ts";
 export { intervalOf } from "./unpack/op-interval.ts";
 export { scoreOf } from "./unpack/options.ts";

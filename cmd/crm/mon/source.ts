@@ -59,7 +59,7 @@ async function fromEngine(): Promise<SnapshotResult> {
   const value: Snapshot = {
     cib: upgraded.value,
     onNode: info.ok ? info.value.nodeName : null,
-    daemonState: info.ok ? "running" : null,
+    daemonState: info.ok ? (info.value.state === "stopping" ? "shutting_down" : "running") : null,
     fencing: fencing.ok ? fencing.value.entries : [],
   };
   return { ok: true, value };

@@ -3,6 +3,7 @@ import { historiesOf } from "../../../internal/cib/mod.ts";
 import { lastValue, Verbatim } from "../../../internal/command-support/crm/mod.ts";
 import {
   currentNode,
+  findResource,
   nodesOf,
   primitiveLine,
   printableId,
@@ -19,6 +20,7 @@ import {
   type Resource,
   Role,
   roleOf,
+  sortByAge,
 } from "../../../internal/scheduler/mod.ts";
 import { Element, printXml, Text } from "../../../internal/xml/mod.ts";
 import {
@@ -107,7 +109,7 @@ export function listOperations(call: ResourceCall, onlyActive: boolean): number 
     if (!node.online && !working.config.fencingEnabled) continue;
     for (const entry of historiesOf(state)) {
       if (only !== null && entry.id !== only) continue;
-      const operations = sorted(entry.elements("lrm_rsc_op"));
+      const operations = sortByAge(working, entry.elements("lrm_rsc_op"));
       for (const op of onlyActive ? active(operations) : operations) {
         tool.output.info(operationText(call, entry.id, node, op, times.short));
         all.append(operationXml(call, entry.id, node, op, times.short));
@@ -119,16 +121,6 @@ export function listOperations(call: ResourceCall, onlyActive: boolean): number 
 
 function output(tool: ResourceCall["tool"]): Element {
   return tool.output.add(new Element("operations"));
-}
-
-function sorted(operations: Element[]): Element[] {
-  return operations.sort((a, b) => callId(a) - callId(b));
-}
-
-function callId(op: Element): number {
-  const id = Number(op.get("call-id") ?? -1);
-  // What is still running comes last.
-  return id < 0 ? Number.MAX_SAFE_INTEGER : id;
 }
 
 /** Operations since the last start, none when the resource was stopped after it. */
@@ -150,13 +142,6 @@ function active(operations: Element[]): Element[] {
   return start < stop ? [] : operations.slice(Math.max(0, start));
 }
 
-function findByHistory({ working }: ResourceCall, id: string): Resource | null {
-  for (const resource of working.resourcesById.values()) {
-    if (resource.isPrimitive && (resource.id === id || resource.xml.id === id)) return resource;
-  }
-  return null;
-}
-
 function operationText(
   call: ResourceCall,
   id: string,
@@ -164,7 +149,7 @@ function operationText(
   op: Element,
   time: (epoch: number) => string,
 ): string {
-  const resource = findByHistory(call, id);
+  const resource = findResource(call.working, id);
   const what =
     resource === null
       ? `Unknown resource ${id}`
@@ -193,7 +178,7 @@ function operationXml(
     rc: op.get("rc-code") ?? "",
     status: execStatusText(Number(op.get("op-status") ?? 0)),
   });
-  const resource = findByHistory(call, id);
+  const resource = findResource(call.working, id);
   if (resource !== null) {
     const provider = resource.provider === null ? "" : `:${resource.provider}`;
     element.set("rsc", printableId(resource));
@@ -256,12 +241,12 @@ export function locate(call: ResourceCall): number {
   return ExitCode.OK;
 }
 
-/** A clone's instances; all of them too when a primitive of an anonymous clone is named. */
+/** A clone's instances; all of them too when the name is that of an anonymous instance's history. */
 function instances(resource: Resource, id: string): Resource[] {
   if (resource.isClone) return resource.children;
   const top = resource.top();
-  const generic = resource.isPrimitive && top.isClone && !top.unique && resource.id !== id;
-  return generic ? top.children : [resource];
+  const isShared = top.isClone && !top.unique && resource.historyId === id && resource.id !== id;
+  return isShared ? top.children : [resource];
 }
 
 /** `--why`: whether and why not. */

@@ -8,6 +8,8 @@ export interface OptionSpec {
   value?: "text" | "integer" | "optional";
   /** An optional value is taken from the next word only when that is a number. */
   numeric?: boolean;
+  /** Letters after the short name are further options, and not the optional value as in `-m3`. */
+  neverJoined?: boolean;
   /** What the value is called in the help. */
   valueName?: string;
   /** One line for the help; an option without one is not listed. */
@@ -192,11 +194,11 @@ function takeShort(
     const spec = shorts.get(letters[k]!);
     if (spec === undefined) return `Unknown option ${written}`;
     const last = k === letters.length - 1;
-    if (spec.value === undefined || (spec.value === "optional" && !last)) {
+    if (spec.value === undefined || (spec.neverJoined === true && !last)) {
       parsed.given.push({ name: spec.long, value: null, written });
       continue;
     }
-    if (spec.value === "optional") {
+    if (spec.value === "optional" && last) {
       const value = plainWord(next);
       parsed.given.push({ name: spec.long, value, written });
       return value === null ? 0 : 1;

@@ -1,11 +1,10 @@
 import { formatScore } from "../../base/mod.ts";
-import { type Resource, Role, roleName, Variant, type WorkingSet } from "../../scheduler/mod.ts";
+import { type Resource, Role, Variant, type WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { ShowOptions } from "../options.ts";
 import { runsOnSelected } from "./collective.ts";
 import { agentName } from "./primitive.ts";
 import {
-  displayedRole,
   isActive,
   isDisabled,
   isFiltered,
@@ -57,7 +56,7 @@ function primitiveXml(resource: Resource, options: ShowOptions): Element {
   const element = new Element("resource", {
     id: printableId(resource),
     resource_agent: agentName(resource),
-    role: roleName(displayedRole(resource)),
+    role: stateText(resource, options),
   });
   const target = resource.meta.get("target-role");
   if (target !== undefined) element.set("target_role", target);
@@ -69,7 +68,7 @@ function primitiveXml(resource: Resource, options: ShowOptions): Element {
   element.set("failed", flag(resource.failed));
   element.set("failure_ignored", flag(resource.failureIgnored));
   element.set("nodes_running_on", String(resource.activeOn.length));
-  const pending = pendingText(resource, options);
+  const pending = options.pending === true ? pendingFlag(resource) : null;
   if (pending !== null) element.set("pending", pending);
   if (resource.lockNode !== null) element.set("locked_to", resource.lockNode.name);
   describe(element, resource, options);
@@ -79,14 +78,6 @@ function primitiveXml(resource: Resource, options: ShowOptions): Element {
     );
   }
   return element;
-}
-
-function pendingText(resource: Resource, options: ShowOptions): string | null {
-  if (options.pending !== true || resource.pendingTask === null) return null;
-  const state = stateText(resource, options);
-  return state === stateText(resource, { ...options, pending: false })
-    ? pendingFlag(resource)
-    : state;
 }
 
 function groupXml(group: Resource, options: ShowOptions): Element | null {
@@ -124,7 +115,7 @@ function cloneXml(clone: Resource, options: ShowOptions): Element | null {
     failed: flag(clone.failed),
     failure_ignored: flag(clone.failureIgnored),
   });
-  const target = clone.meta.get("target-role");
+  const target = clone.meta.get("target-role") ?? clone.children[0]?.meta.get("target-role");
   if (target !== undefined) element.set("target_role", target);
   describe(element, clone, options);
   for (const child of instances) {

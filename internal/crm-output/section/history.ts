@@ -1,6 +1,6 @@
 import { exitText } from "../../base/mod.ts";
 import { historiesOf } from "../../cib/mod.ts";
-import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { type Node, type Resource, sortByAge, type WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { nodeSelected, type ShowOptions } from "../options.ts";
 import { HtmlSink } from "../output/html-sink.ts";
@@ -56,7 +56,7 @@ function resourceHistory(
     if (!names.some((name) => only.has(name))) return null;
   }
   const failures = failCount(resource, node);
-  const operations = all ? shownOperations(entry) : [];
+  const operations = all ? shownOperations(working, entry) : [];
   if (all ? operations.length === 0 : failures.count <= 0) return null;
   return {
     id: all ? printableId(resource) : entry.id,
@@ -75,13 +75,14 @@ function findByHistoryId(working: WorkingSet, id: string, node: Node): Resource 
 }
 
 /** Oldest first, without notifications and probes that found nothing. */
-function shownOperations(entry: Element): Element[] {
+function shownOperations(working: WorkingSet, entry: Element): Element[] {
   const operations = entry.elements("lrm_rsc_op").filter((op) => {
     const task = op.get("operation");
     const probe = task === "monitor" && (op.get("interval") ?? "0") === "0";
     return task !== "notify" && !(probe && op.get("rc-code") === "7");
   });
-  return operations.sort((a, b) => Number(a.get("call-id")) - Number(b.get("call-id")));
+  // crm_mon lists entries of the same age in the order of the CIB, the scheduler in the opposite one.
+  return sortByAge(working, operations.reverse());
 }
 
 /** Operations, or with `all` false only resources with failures. */
