@@ -212,8 +212,6 @@ process_stop() {
     read_clock
     # A quarter of the time allowed is kept for the kill.
     deadline=$((now + ${OCF_RESKEY_CRM_meta_timeout:-20000} * 3 / 4))
-    # The engine sets this if the program has failed its health check.
-    [ -z "$MUSTER_KILL_AFTER_MS" ] || deadline=$((now + MUSTER_KILL_AFTER_MS))
     if anything_left; then
         signal=${OCF_RESKEY_stop_signal:-TERM}
         # Now, while they can be found by their parents.

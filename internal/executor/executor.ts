@@ -302,7 +302,7 @@ export class Executor {
     this.#log("debug", `executing ${what}, call ${request.callId}`);
     const effect = effectOf(job, this.#options, this.#metadata.known(request));
     if (effect !== null) {
-      this.#effects.push(this.#unhealthy.hasten(job, effect));
+      this.#effects.push(this.#unhealthy.withLastResort(job, effect));
       return;
     }
     const code = this.#startedDevices.has(request.resource) ? 0 : 7;

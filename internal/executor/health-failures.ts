@@ -3,6 +3,9 @@ import { type Job, onFailOf } from "./job.ts";
 import type { Verdict } from "./outcome.ts";
 import type { ExecutorEffect, HealthFailure } from "./types.ts";
 
+/** The end of the stop timeout, in which a killed service can end and its stop can report that. */
+const KILL_MS = 5_000;
+
 /** A failed health check makes a monitor fail, whatever its agent says, until the check passes or the resource stops. */
 export class HealthFailures {
   readonly #byResource = new Map<string, HealthFailure & { monitor?: Job }>();
@@ -29,16 +32,15 @@ export class HealthFailures {
     return { ...verdict, rc, exitReason: failure.reason };
   }
 
-  /** A stop that a check has caused must not time out, because that would get the node fenced. */
-  hasten({ request }: Job, effect: ExecutorEffect): ExecutorEffect {
+  /**
+   * A stop that a check has caused must not time out, because that would get the node fenced. Until its last seconds
+   * it is an ordinary stop: the service may only be busy, and be saving its data.
+   */
+  withLastResort({ request }: Job, effect: ExecutorEffect): ExecutorEffect {
     const failure = this.#byResource.get(request.resource);
     if (request.action === "stop" || request.action === "start") this.end(request.resource);
     if (request.action !== "stop" || failure?.monitor === undefined) return effect;
-    const killAfterMs = Math.round(Math.min(failure.killAfterMs, request.timeoutMs / 2));
-    if (effect.type === "unit") return { ...effect, killAfterMs };
-    if (effect.type !== "run") return effect;
-    // An agent knows best how to end its service, so we step in only late.
-    const env = { ...effect.env, MUSTER_KILL_AFTER_MS: String(killAfterMs) };
-    return { ...effect, env, killAfterMs: request.timeoutMs / 2 };
+    const killAfterMs = request.timeoutMs - Math.min(KILL_MS, Math.round(request.timeoutMs / 4));
+    return effect.type === "unit" || effect.type === "run" ? { ...effect, killAfterMs } : effect;
   }
 }

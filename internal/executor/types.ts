@@ -186,8 +186,6 @@ export type RunOutcome = SpawnResult;
 
 export interface HealthFailure {
   reason: string;
-  /** How long its stop may take; Infinity unless the service hangs. */
-  killAfterMs: number;
 }
 
 export type ExecutorEvent =

@@ -226,7 +226,6 @@ export class HealthAdapter {
     if (resource === undefined || watch.kind !== "service") return;
     const failure = failing && {
       reason: english(say("health-check-failed", { why: missMessage(failing.miss) })),
-      killAfterMs: failing.miss?.code === "silent" ? watch.timeoutMs : Infinity,
     };
     this.#parts.effects.toExecutor({ type: "health", resource, failure });
   }

@@ -192,19 +192,22 @@ describe("a back end is dead", () => {
     site.view.repair();
     expect(site.watch(60_000)).toEqual(UNTOUCHED);
   });
+});
 
-  test("and the stop may wait for it: the service is killed before the stop times out", () => {
+test.each(["hung", "broken"] as const)(
+  "a %s service is killed only in the last seconds of its stop timeout",
+  (fault) => {
     const site = new Site();
-    const shares: number[] = [];
+    const leftMs: number[] = [];
     site.cluster.machine(site.holder).onEffect = (effect) => {
       if (effect.type === "run" && effect.action === "stop")
-        shares.push(effect.killAfterMs! / effect.timeoutMs);
+        leftMs.push(effect.timeoutMs - effect.killAfterMs!);
     };
-    breakAll(site);
+    site.view[fault].add(site.holder);
     site.watch(5_000);
-    expect(shares).toEqual([0.5]);
-  });
-});
+    expect(leftMs).toEqual([5_000]);
+  },
+);
 
 test.each([{}, { isCloned: true, web: { "health-check": "http://192.0.2.80/" } }])(
   "the nodes of a pair break in turn: %j",
