@@ -158,7 +158,7 @@ function operationText(
   const when =
     changed === null
       ? ""
-      : `, last-rc-change='${time(Number(changed))}', exec=${op.get("exec-time") ?? "0"}ms`;
+      : `, last-rc-change='${time(Number(changed))}', exec=${op.get("exec-time") ?? "(null)"}ms`;
   const key = op.get("operation_key") ?? op.id;
   const facts = `node=${node.name}, call=${op.get("call-id")}, rc=${op.get("rc-code")}${when}`;
   return `${what}: ${key} (${facts}): ${execStatusText(Number(op.get("op-status") ?? 0))}`;
