@@ -15,6 +15,8 @@ export class FakeSystemd {
   /** For the next calls of each method, and for the greeting (`AUTH`). */
   troubles: Record<string, Trouble[]> = {};
   readonly calls: string[] = [];
+  /** The units whose stop was ordered. */
+  readonly stopped: string[] = [];
   /** A start waits for another unit until it was asked about so many times. */
   startWaits = 0;
   /** The unit fails as soon as it was seen active. */
@@ -23,7 +25,7 @@ export class FakeSystemd {
   shutsDown = false;
   /** Each unit's `Before=`. */
   before: Record<string, string[]> = {};
-  /** The units that are stopped with each unit, by `UNIT PROPERTY`. */
+  /** The units to which each unit is related otherwise, by `UNIT PROPERTY`. */
   parts: Record<string, string[]> = {};
   /** The states of those that have yet to stop: `active` while the job waits, then `deactivating`. */
   stopping: Record<string, string> = {};
@@ -69,6 +71,7 @@ export class FakeSystemd {
   #answer({ member, path, body }: DbusMessage): Buffer | Trouble {
     const reader = new Reader(body);
     if (member === "LoadUnit") return string(`/unit/${reader.string()}`);
+    if (member === "StopUnit") this.stopped.push(reader.string());
     if (member === "StartUnit" || member === "StopUnit") {
       this.#jobWaits =
         (this.shutsDown || this.ownState === "deactivating") && body.includes("replace");
@@ -83,7 +86,9 @@ export class FakeSystemd {
   #property(path: string, body: Buffer): Buffer {
     const unit = path.replace("/unit/", "");
     if (body.includes("\0Before\0")) return strings(this.before[unit] ?? []);
-    const relation = /\0(ConsistsOf|BoundBy)\0/.exec(body.toString("latin1"))?.[1];
+    const relation = /\0(ConsistsOf|BoundBy|TriggeredBy|Wants|Requires)\0/.exec(
+      body.toString("latin1"),
+    )?.[1];
     if (relation !== undefined) return strings(this.parts[`${unit} ${relation}`] ?? []);
     const part = this.stopping[unit];
     if (part !== undefined) return body.includes("\0Job\0") ? job(1) : text(part);

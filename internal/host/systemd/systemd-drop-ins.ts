@@ -17,6 +17,11 @@ import { makeOpenFolder } from "../os/umask.ts";
  */
 export const TARGET = "pacemaker-resources.target";
 
+/** systemd reads drop-ins in the order of their names, and ours has to win over the `override.conf` of `systemctl edit`. */
+const FILE = "zz-pacemaker.conf";
+/** The name that Pacemaker uses, as did muster up to 0.5.0. */
+const FORMER_FILE = "50-pacemaker.conf";
+
 export interface DropInPaths {
   /** systemd's folder of units in /run. */
   units: string;
@@ -44,8 +49,13 @@ export class DropIns {
     this.#log = log;
   }
 
+  /** Whether the cluster runs this unit. */
+  has(unit: string): boolean {
+    return existsSync(this.#file(unit));
+  }
+
   put(unit: string): void {
-    if (!existsSync(this.#file(unit))) this.#write(unit);
+    if (!this.has(unit)) this.#write(unit);
   }
 
   /**
@@ -53,7 +63,7 @@ export class DropIns {
    * breaks at a shutdown by skipping any stop in it, the engine's too.
    */
   dropOrder(unit: string): void {
-    if (this.isUnordered(unit) || !existsSync(this.#file(unit))) return;
+    if (this.isUnordered(unit) || !this.has(unit)) return;
     this.#unordered.add(unit);
     this.#write(unit);
     void this.load();
@@ -69,7 +79,7 @@ export class DropIns {
 
   remove(unit: string): void {
     this.#unordered.delete(unit);
-    if (existsSync(this.#file(unit))) this.#change(unit, () => rmSync(this.#file(unit)));
+    if (this.has(unit)) this.#change(unit, () => rmSync(this.#file(unit)));
   }
 
   /** Gives every unit back to systemd, at the engine's start and end. */
@@ -78,11 +88,13 @@ export class DropIns {
     if (parked === null || !existsSync(units)) return;
     for (const name of readdirSync(units)) {
       const unit = name.replace(/\.d$/, "");
-      if (!existsSync(this.#file(unit))) continue;
-      this.#change(unit, () => {
-        mkdirSync(parked, { recursive: true });
-        renameSync(this.#file(unit), join(parked, unit));
-      });
+      for (const file of [FORMER_FILE, FILE].map((each) => this.#file(unit, each))) {
+        if (!existsSync(file)) continue;
+        this.#change(unit, () => {
+          mkdirSync(parked, { recursive: true });
+          renameSync(file, join(parked, unit));
+        });
+      }
     }
   }
 
@@ -117,8 +129,8 @@ export class DropIns {
     return this.#loading;
   }
 
-  #file(unit: string): string {
-    return join(this.#paths.units, `${unit}.d`, "50-pacemaker.conf");
+  #file(unit: string, name = FILE): string {
+    return join(this.#paths.units, `${unit}.d`, name);
   }
 
   #write(unit: string): void {
@@ -148,7 +160,9 @@ export class DropIns {
 
 function dropInText(unit: string, ordered: boolean): string {
   const name = unit.replace(/\.[a-z]+$/, "");
-  const service = unit.endsWith(".service") ? "\n[Service]\nRestart=no\n" : "";
+  const service = unit.endsWith(".service")
+    ? "\n[Service]\nRestart=no\nRestartForceExitStatus=\n"
+    : "";
   const order = ordered ? `Before=${TARGET}\n` : "";
   return `[Unit]\nDescription=Cluster Controlled ${name}\n${order}${service}`;
 }

@@ -28,7 +28,7 @@ export interface UnitState {
   hasJob: boolean;
 }
 
-type Relation = "Before" | "ConsistsOf" | "BoundBy";
+type Relation = "Before" | "ConsistsOf" | "BoundBy" | "TriggeredBy" | "Wants" | "Requires";
 
 /** systemd has ever more words for a unit that is up: active, reloading, refreshing. */
 export function isUp(state: string): boolean {
@@ -42,6 +42,8 @@ export class SystemdManager {
   /** Results of jobs by object path: a job can end before the reply that names it. */
   readonly #ended = new Map<string, string>();
   readonly #awaited = new Map<string, () => void>();
+  /** From the names that were asked about to the units' own: systemd tells of `mysql` as `mariadb`. */
+  readonly #aliases = new Map<string, string>();
   #resubscribing = false;
   #reloaded = true;
   #closed = false;
@@ -105,6 +107,24 @@ export class SystemdManager {
     return status === 0 ? result : `${result}, status ${status}`;
   }
 
+  /** Those that made systemd skip the last start, as the unit's file has them: `ConditionPathExists=/srv/shop`. */
+  async unmetConditions(unit: string, over: Over): Promise<string[]> {
+    const list = await this.#variant(await this.#load(unit, over), "Unit", "Conditions", over);
+    if (list.signature() !== "a(sbbsi)") return [];
+    const length = list.uint32();
+    list.align(8);
+    const unmet: string[] = [];
+    for (const end = list.at + length; list.at < end; ) {
+      list.align(8);
+      const name = list.string();
+      const marks = `${list.uint32() ? "|" : ""}${list.uint32() ? "!" : ""}`;
+      const value = list.string();
+      // The last number is signed: positive for a condition that holds, and zero for one that was not tested.
+      if ((list.uint32() | 0) < 0) unmet.push(`${name}=${marks}${value}`);
+    }
+    return unmet;
+  }
+
   async hasJob(unit: string, over: Over): Promise<boolean> {
     return namesJob(await this.#variant(await this.#load(unit, over), "Unit", "Job", over));
   }
@@ -143,7 +163,10 @@ export class SystemdManager {
       const refused = error instanceof DbusError && error.error.endsWith(".InvalidArgs");
       throw refused ? new DbusError(INVALID_NAME, error.message) : error;
     });
-    return new Reader(reply.body).string();
+    const path = new Reader(reply.body).string();
+    if (unitOfPath(path) === unit) this.#aliases.delete(unit);
+    else this.#aliases.set(unit, unitOfPath(path));
+    return path;
   }
 
   async #exists(job: string, over: Over): Promise<boolean> {
@@ -198,7 +221,11 @@ export class SystemdManager {
       const state = dictionaryValue(message.body, "ActiveState")?.textVariant();
       const job = dictionaryValue(message.body, "Job");
       const hasJob = job !== null && namesJob(job);
-      if (state != null) this.#onChange({ unit: unitOfPath(message.path), state, hasJob });
+      if (state == null) return;
+      const unit = unitOfPath(message.path);
+      this.#onChange({ unit, state, hasJob });
+      for (const [alias, own] of this.#aliases)
+        if (own === unit) this.#onChange({ unit: alias, state, hasJob });
     }
   }
 }

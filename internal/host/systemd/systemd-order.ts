@@ -40,3 +40,17 @@ export async function partsOf(
   }
   return [...found].slice(1);
 }
+
+/** The sockets that can start this service, and that its own start brings up, as docker.service does with docker.socket. */
+export async function ownSockets(
+  manager: SystemdManager,
+  service: string,
+  over: Over,
+): Promise<string[]> {
+  const triggers = await manager.related(service, "TriggeredBy", over);
+  const sockets = triggers.filter((unit) => unit.endsWith(".socket"));
+  if (sockets.length === 0) return [];
+  const wanted = await manager.related(service, "Wants", over);
+  const required = await manager.related(service, "Requires", over);
+  return sockets.filter((socket) => wanted.includes(socket) || required.includes(socket));
+}

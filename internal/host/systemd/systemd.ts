@@ -9,7 +9,7 @@ import { DbusError, SYSTEM_BUS } from "./dbus.ts";
 import { type Over, SYSTEMD, type SystemdPaths } from "./systemd-bus.ts";
 import { type DropInPaths, DropIns } from "./systemd-drop-ins.ts";
 import { INVALID_NAME, isUp, SystemdManager } from "./systemd-manager.ts";
-import { isDraining, partsOf, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
+import { isDraining, ownSockets, partsOf, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
 import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 import { UnitChanges } from "./unit-changes.ts";
 
@@ -93,7 +93,11 @@ function run(systemd: Systemd, job: Job, done: (outcome: RunOutcome) => void): C
   const task = { ...systemd, unit, over: () => over, dueMs: begun + timeoutMs };
   OPERATIONS[operation](task)
     .then(async (code) =>
-      finish({ outcome: "exited", code, ...(code !== Ocf.ok && (await exitReason(task))) }),
+      finish({
+        outcome: "exited",
+        code,
+        ...(code !== Ocf.ok && (await exitReason(task, operation))),
+      }),
     )
     .catch((error: unknown) => finish(failure(error)));
   // A job of systemd goes on by itself; only its end is of no more interest.
@@ -104,13 +108,20 @@ function run(systemd: Systemd, job: Job, done: (outcome: RunOutcome) => void): C
 const REASON_MS = 250;
 
 /** It goes into the CIB, so it has only systemd's words and none of the service's. */
-async function exitReason({ manager, unit, over, dueMs }: Task): Promise<{ error?: string }> {
+async function exitReason(task: Task, operation: Job["operation"]): Promise<{ error?: string }> {
+  const { manager, unit, over, dueMs } = task;
+  const find = async (): Promise<string | null> => {
+    const ending = await manager.ending(unit, over).catch(() => null);
+    if (ending) return `${unit} ended with the result ${ending}`;
+    const unmet = operation === "start" ? await manager.unmetConditions(unit, over) : [];
+    return unmet.length > 0 ? `systemd skipped ${unit} because of ${unmet.join(" and ")}` : null;
+  };
   const limitMs = Math.min(REASON_MS, (dueMs - clock.monotonicMs()) / 2);
-  const ending = await within(
+  const error = await within(
     limitMs,
-    manager.ending(unit, over).catch(() => null),
+    find().catch(() => null),
   );
-  return ending ? { error: `${unit} ended with the result ${ending}` } : {};
+  return error ? { error } : {};
 }
 
 function notFound(unit: string): DbusError {
@@ -160,6 +171,7 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
   },
   async stop(task) {
     task.deaths.stopped(task.unit);
+    const sockets = await stopSockets(task).catch(() => []);
     try {
       if (await exists(task)) await runJob(task, "StopUnit");
     } catch (error) {
@@ -169,7 +181,7 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     }
     if (await restsUp(task)) return Ocf.error;
     // A stop that fails because systemd will not tell would get the node fenced.
-    await awaitParts(task).catch(() => undefined);
+    await awaitParts(task, sockets).catch(() => undefined);
     if (task.over()) return Ocf.error;
     task.dropIns.remove(task.unit);
     await loadDropIns(task);
@@ -212,9 +224,16 @@ async function runJob(task: Task, member: string): Promise<boolean> {
   }
 }
 
+/** A socket that listens on would start the service again at the next connection. Gives those whose stop was ordered. */
+async function stopSockets({ manager, dropIns, unit, over }: Task): Promise<string[]> {
+  const sockets = (await ownSockets(manager, unit, over)).filter((each) => !dropIns.has(each));
+  for (const socket of sockets) await manager.enqueue("StopUnit", socket, "replace", over);
+  return sockets;
+}
+
 /** A target, or a wrapper like Debian's postgresql.service, is down before its parts begin to stop. */
-async function awaitParts({ manager, unit, over, dueMs }: Task): Promise<void> {
-  const parts = await partsOf(manager, unit, over);
+async function awaitParts({ manager, unit, over, dueMs }: Task, sockets: string[]): Promise<void> {
+  const parts = [...sockets, ...(await partsOf(manager, unit, over))];
   const waitsUntil = clock.monotonicMs() + (dueMs - clock.monotonicMs()) / 4;
   const stops = async (part: string): Promise<boolean> => {
     if ((await manager.state(part, over)) === "deactivating") return true;

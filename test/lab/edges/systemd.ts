@@ -133,6 +133,45 @@ async function stopWaitsForParts(cluster: Cluster): Promise<void> {
   ensureUnharmed(cluster);
 }
 
+const SERVICE = `[Unit]
+Requires=shop.socket
+ConditionPathExists=!/run/closed
+[Service]
+ExecStart=/bin/sleep infinity
+`;
+
+/** The unit has a socket, a condition, an alias by which the cluster knows it, and a user's drop-in. */
+async function onlyTheClusterStarts({ nodes }: Cluster): Promise<void> {
+  const folder = "/etc/systemd/system";
+  install(nodes, `${folder}/shop.service`, SERVICE);
+  install(nodes, `${folder}/shop.socket`, "[Socket]\nListenStream=8123\n");
+  install(nodes, `${folder}/shop.service.d/override.conf`, "[Service]\nRestart=always\n");
+  for (const node of nodes)
+    must(node, `ln -s shop.service ${folder}/store.service; systemctl daemon-reload`);
+  must(
+    "node1",
+    "pcs resource create store systemd:store op monitor interval=1h --disabled --force",
+  );
+  must(
+    "node1",
+    "pcs constraint location store avoids node1 && pcs resource enable store --wait=90",
+  );
+  const shown = (unit: string, name: string) =>
+    must("node2", `systemctl show -P ${name} ${unit}`).trim();
+  ensure(shown("shop", "Restart") === "no", "the user's drop-in has won");
+  must("node2", "systemctl kill -s KILL shop");
+  await until("the crash is noticed", () => /store.*monitor/.test(must("node1", "crm_mon -1")), 30);
+  await rest("node1");
+  must("node1", "pcs resource disable store --wait=90");
+  ensure(shown("shop.socket", "ActiveState") === "inactive", "the socket listens on");
+  ensure(!/shop\.service/.test(on("node1", "muster check").out), "the check has a false finding");
+  must("node2", "touch /run/closed; systemctl -q add-wants sockets.target shop.socket");
+  on("node1", "pcs resource enable store --wait=90");
+  const status = on("node1", "muster status; muster check").out;
+  ensure(status.includes("because of ConditionPathExists=!/run/closed"), status);
+  ensure(status.includes("systemctl disable --now shop.socket"), status);
+}
+
 export const systemdChecks: Check[] = [
   bears("dbus-restart", "systemctl restart dbus"),
   bears("reexec", "for i in 1 2 3 4 5; do systemctl daemon-reexec; sleep 0.3; done"),
@@ -140,6 +179,7 @@ export const systemdChecks: Check[] = [
   { name: "full-run", run: stopWithoutReload },
   { name: "engine-dies-during-jobs", run: engineDiesDuringJobs },
   { name: "parts", run: stopWaitsForParts },
+  { name: "only-the-cluster-starts", run: onlyTheClusterStarts, spoils: true },
   { name: "machine-shuts-down", run: machineShutsDown, spoils: true },
   { name: "left-running", run: leftRunning, spoils: true },
 ];

@@ -1,5 +1,13 @@
 import { afterEach, beforeEach, expect, test } from "bun:test";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import type { UnitHost } from "../../../internal/host/agents/agent-runner.ts";
 import { systemdUnits } from "../../../internal/host/systemd/systemd.ts";
 import { EarlyDeaths } from "../../../internal/host/systemd/systemd-starts.ts";
@@ -38,7 +46,7 @@ function run(operation: "start" | "stop" | "status", timeoutMs = 60_000): Promis
   );
 }
 
-const hasDropIn = (): boolean => existsSync(at("units/a.service.d/50-pacemaker.conf"));
+const hasDropIn = (): boolean => existsSync(at("units/a.service.d/zz-pacemaker.conf"));
 
 test.each(["AUTH", "Hello", "Subscribe", "LoadUnit", "Get", "Reload", "StartUnit", "StopUnit"])(
   "systemd goes away at %s",
@@ -168,7 +176,7 @@ test("a unit that is ordered after the cluster is stopped when the machine shuts
 });
 
 const isOrdered = (): boolean =>
-  readFileSync(at("units/a.service.d/50-pacemaker.conf"), "utf8").includes("Before=");
+  readFileSync(at("units/a.service.d/zz-pacemaker.conf"), "utf8").includes("Before=");
 
 function orderAfterCluster(unit: string): void {
   systemd.before = {
@@ -240,6 +248,27 @@ test.each([
   systemd.parts = { "a.service ConsistsOf": ["a@main.service"] };
   systemd.stopping = { "a@main.service": state };
   expect(await run("stop", 3000)).toBe(end);
+});
+
+test("a stop takes along the socket that the service brings up, and no other", async () => {
+  await run("start");
+  systemd.parts = {
+    "a.service TriggeredBy": ["a.socket", "foreign.socket"],
+    "a.service Requires": ["a.socket", "sysinit.target"],
+  };
+  expect(await run("stop")).toBe(0);
+  expect(systemd.stopped).toEqual(["a.socket", "a.service"]);
+});
+
+test("the drop-in of Pacemaker or of an earlier release gives way to one that sorts last", async () => {
+  await units.close();
+  mkdirSync(at("units/a.service.d"));
+  writeFileSync(at("units/a.service.d/50-pacemaker.conf"), "[Service]\nRestart=no\n");
+  systemd.state = "active";
+  units = open();
+  expect(await run("status")).toBe(0);
+  const [name, ...others] = readdirSync(at("units/a.service.d"));
+  expect([name! > "override.conf", others]).toEqual([true, []]);
 });
 
 test("many operations at once do not overrun the bus", async () => {
