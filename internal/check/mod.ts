@@ -2,6 +2,7 @@
 
 export { withTriedAdvice } from "./advice.ts";
 export { assumptionsOf } from "./assumptions.ts";
+export { BROKER_CHECKS, isErasedBroker } from "./broker.ts";
 export { newFindings } from "./change.ts";
 export { type Cluster, type ClusterInput, clusterOf, isLoopback, withSurvey } from "./cluster.ts";
 export type { SingleFailure } from "./failures.ts";
@@ -13,9 +14,9 @@ export {
   AgentStates,
   type DeviceAnswer,
   NodeReport,
+  type Starter,
   type Survey,
   sbdTimeoutsOf,
-  type Unit,
 } from "./report.ts";
 export { runChecks } from "./run.ts";
 export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";

@@ -13,7 +13,7 @@ import { needsAdvice } from "./checks/settings.ts";
 import { type Need, needsOf } from "./needs.ts";
 import { type ServiceFiles, serviceFilesOf } from "./service-files.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service, servicesOf } from "./services.ts";
-import { CLUSTER_UNITS, configTestOf, unitsOf } from "./units.ts";
+import { CLUSTER_UNITS, configTestOf, isRunAsUnit, unitsOf } from "./units.ts";
 
 /** A management board has only a few sessions, so not every node asks it. */
 const ASKERS = 2;
@@ -33,6 +33,10 @@ export interface NodePlan {
   /** The agents whose advice on intervals and timeouts a finding needs. */
   advisers: string[];
   units: string[];
+  /** Those that start the program of a resource which may run on this node. */
+  rivalUnits: string[];
+  /** Those of these that the cluster itself starts. */
+  resourceUnits: string[];
   validations: Validation[];
   /** Commands by which services test their own configuration files. */
   configTests: { resource: string; argv: string[]; file: string }[];
@@ -57,6 +61,8 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
       ...new Set(own.filter((each) => needsAdvice(working, each)).map(({ agent }) => agent)),
     ],
     units: [...new Set([...CLUSTER_UNITS, ...all.flatMap(unitsOf)])],
+    rivalUnits: own.flatMap(unitsOf),
+    resourceUnits: own.filter(isRunAsUnit).flatMap(unitsOf),
     validations: node === undefined ? [] : validations(working, own, node),
     configTests: own.flatMap((service) => {
       const test = service.wanted ? configTestOf(service) : null;

@@ -17,7 +17,23 @@ export type AgentState = z.infer<typeof AgentState>;
 export const AgentStates = z.record(z.string(), AgentState);
 export type AgentStates = z.infer<typeof AgentStates>;
 
-const Unit = z.object({ enabled: z.boolean(), after: texts });
+/** A unit whose start, or whose socket or timer, makes systemd start another one. */
+const Starter = z.object({
+  unit: z.string(),
+  /** Its setting, such as `Wants`. */
+  by: z.string(),
+  /** The unit of the cluster's resource that leads to it; null if the boot does. */
+  resourceUnit: z.string().nullable(),
+});
+export type Starter = z.infer<typeof Starter>;
+
+const Unit = z.object({
+  enabled: z.boolean(),
+  after: texts,
+  /** Its own name, if it was asked about by an alias. */
+  aliasOf: z.string().optional(),
+  starters: z.array(Starter).optional(),
+});
 export type Unit = z.infer<typeof Unit>;
 
 /** What a fence device answered when it was asked about one node. */

@@ -2,6 +2,7 @@
 
 import { nameList, say } from "../messages/mod.ts";
 import { type Finding, gravestFirst, messagesOf, sentencesOf } from "../status/mod.ts";
+import { BROKER_CHECKS } from "./broker.ts";
 import { AGENT_CHECKS } from "./checks/agents.ts";
 import { CONSTRAINT_CHECKS } from "./checks/constraints.ts";
 import { DEPENDENCY_CHECKS } from "./checks/dependencies.ts";
@@ -36,7 +37,7 @@ const OF_CLUSTER = {
 export const CHECKS: Readonly<Record<string, readonly Check<never>[]>> = {
   "Single failures": [...FAILURE_CHECKS, ...RECOVERY_CHECKS],
   ...OF_CLUSTER,
-  "DRBD and NFS": STORAGE_CHECKS,
+  "DRBD, NFS and RabbitMQ": [...STORAGE_CHECKS, ...BROKER_CHECKS],
   "What muster cannot do": TAKE_OVER_CHECKS,
 };
 

@@ -37,6 +37,11 @@ export function unitsOf({ resource: { cls, type } }: Service): string[] {
   return UNITS_OF_AGENT[type]!.split(" ").map(unitName);
 }
 
+/** Whether the cluster starts the resource through its unit. The agent nfsserver does that too. */
+export function isRunAsUnit({ resource: { cls, type } }: Service): boolean {
+  return cls !== "ocf" || type === "nfsserver";
+}
+
 /** By unit: the usual file, and a command that tests it without starting anything or binding an address. */
 const CONFIG_TESTS: Readonly<Record<string, [file: string, ...argv: string[]]>> = {
   "apache2.service": ["/etc/apache2/apache2.conf", "apache2ctl", "-t"],

@@ -41,6 +41,10 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "being-fenced.text": "正在隔离 {subject}",
   "blocked.next": "请确认它已停止，排除故障，然后清理。",
   "blocked.text": "{subject} 受阻",
+  "broker-loses-users.effect":
+    "它的代理每次启动都会清除消息代理的数据。所有节点断电后，这些用户将无法登录。",
+  "broker-loses-users.next": "请把用户保存到 RabbitMQ 启动时读取的文件中。在这些节点上分别运行：",
+  "broker-loses-users.text": "{id} 的以下用户未连同当前密码和权限一起保存：{users}",
   "capacity.effect": "即使该节点上没有其他资源，也无法故障转移到该节点。",
   "capacity.next": "请用 'pcs node utilization' 设置节点容量，或降低资源的需求。",
   "capacity.text": "{id} 需要 {needs}，超出了 {nodes} 的容量",
@@ -374,6 +378,12 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "split-runs-twice.effect": "同一服务的两个副本可能损坏其数据。",
   "split-runs-twice.next": "请创建隔离设备并开启隔离。",
   "split-runs-twice.text": "如果 {subject} 与其他节点断开，{twice} 会在两侧同时运行",
+  "started-by-unit.edit":
+    "请在这些节点上分别从 {starter} 的 '{setting}=' 中删除 {unit}。如果该单元确实需要它，请把两者都配置为同一个组中的资源。",
+  "started-by-unit.effect": "即使该单元已被禁用，也会在集群的副本之外再运行一个副本。",
+  "started-by-unit.next": "请只让集群启动它。在这些节点上分别运行：",
+  "started-by-unit.text":
+    "systemd 会在 {nodes} 上为 {starters} 启动 {unit}，但集群以 {resources} 的名义运行它",
   "standby-active.next": "在它们停止之前，请勿关机。",
   "standby-active.text": "{subject} 处于待机状态，但仍在运行资源",
   "standby-unstopped.next": "关机前请先恢复对它们的管理。",

@@ -48,6 +48,12 @@ export const ENGLISH_FINDINGS = {
   "being-fenced.text": "{subject} is being fenced",
   "blocked.next": "Make sure that it has stopped, repair the cause, then clean up.",
   "blocked.text": "{subject} is blocked",
+  "broker-loses-users.effect":
+    "Its agent erases the broker's data at each start. After a power cut of all nodes, these users could not log in.",
+  "broker-loses-users.next":
+    "Save the users to a file that RabbitMQ reads at its start. On each of these nodes, run:",
+  "broker-loses-users.text":
+    "{id} has users that are not saved with their present password and rights: {users}",
   "capacity.effect": "A failover to such a node is not possible, even if nothing else runs there.",
   "capacity.next": "Set the node's capacity with 'pcs node utilization', or lower the resource's.",
   "capacity.text": "{id} needs {needs}, which is more than {nodes} can give",
@@ -459,6 +465,13 @@ export const ENGLISH_FINDINGS = {
   "split-runs-twice.effect": "Two copies of a service can damage its data.",
   "split-runs-twice.next": "Create a fence device, and turn fencing on.",
   "split-runs-twice.text": "If {subject} is cut off, {twice} would run on both sides",
+  "started-by-unit.edit":
+    "On each of these nodes, remove {unit} from '{setting}=' of {starter}. If that unit needs it, make both resources, in one group.",
+  "started-by-unit.effect":
+    "A second copy then runs beside the cluster's, although the unit is disabled.",
+  "started-by-unit.next": "Leave the starting to the cluster. On each of these nodes, run:",
+  "started-by-unit.text":
+    "systemd starts {unit} on {nodes} for {starters}, but the cluster runs it as {resources}",
   "standby-active.next": "Do not power the node off until they have stopped.",
   "standby-active.text": "{subject} still runs resources despite its standby",
   "standby-unstopped.next": "Manage them again before you power the node off.",

@@ -1,6 +1,6 @@
 /** Whether each node can run what it may get. */
 
-import { md5, Ocf, shell, withoutInstance } from "../../base/mod.ts";
+import { md5, Ocf, withoutInstance } from "../../base/mod.ts";
 import { historiesOf, statesOf } from "../../cib/mod.ts";
 import { asMessage, type Message, nameList, say } from "../../messages/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
@@ -8,7 +8,7 @@ import { type Cluster, idsOf, namesOf, outliers } from "../cluster.ts";
 import { gist, refusalsIn } from "../refusals.ts";
 import type { Service } from "../services.ts";
 import type { Check } from "../types.ts";
-import { unitsOf } from "../units.ts";
+import { SECOND_COPY_CHECKS } from "./second-copies.ts";
 
 /** The `op-status` of an operation whose agent could not be started. */
 const NOT_INSTALLED = "7";
@@ -137,36 +137,7 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
           fix: "muster check --timeout 300",
         })),
   },
-  {
-    id: "enabled-at-boot",
-    title: "a service that systemd also starts at boot",
-    basis: "observed",
-    severity: "warning",
-    *find({ services, reports }) {
-      const uses = services.flatMap((service) =>
-        unitsOf(service).map((unit) => ({ unit, service })),
-      );
-      for (const [unit, users] of Map.groupBy(uses, (each) => each.unit)) {
-        const resources = users.map(({ service }) => service.id);
-        const possible = users.flatMap(({ service }) => namesOf(service.possible));
-        const nodes = reports
-          .filter(({ node, units }) => units[unit]?.enabled && possible.includes(node))
-          .map(({ node }) => node);
-        if (nodes.length === 0) continue;
-        yield {
-          subject: unit,
-          nodes,
-          resources,
-          text: say("enabled-at-boot.text", {
-            unit,
-            nodes: nameList(nodes),
-            resources: nameList(resources),
-          }),
-          fix: shell`systemctl disable ${unit}`,
-        };
-      }
-    },
-  },
+  ...SECOND_COPY_CHECKS,
   {
     id: "capacity",
     title: "a resource that needs more capacity than a node has",

@@ -1,9 +1,9 @@
 /** Looks at this node's agents and units, and has agents validate their parameters. */
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { builtinAgents } from "../../../agents/mod.ts";
 import { CRM_FEATURE_SET, md5, Ocf, plainText } from "../../base/mod.ts";
-import type { AgentState, AgentStates, NodeReport, Unit, Validation } from "../../check/mod.ts";
+import type { AgentState, AgentStates, NodeReport, Validation } from "../../check/mod.ts";
 import { type AgentId, agentEnvironment, exitReasonOf, unitName } from "../../executor/mod.ts";
 import {
   baseEnvironment,
@@ -13,55 +13,14 @@ import {
   ownCommand,
   spawn,
 } from "../../host/agents/mod.ts";
-import { rootPrefix, underRoot } from "../../host/os/mod.ts";
+import { underRoot } from "../../host/os/mod.ts";
 import { loadAgent, parseAgentName } from "../../pcs/mod.ts";
 import type { SpawnRequest, SpawnResult } from "../../ports/mod.ts";
 import { HIDDEN, outputWithoutSecrets } from "../../secrets/mod.ts";
 import { agentCatalog } from "../pcs/mod.ts";
-import { installed } from "./source.ts";
+import { type ShownUnit, showUnits } from "./units.ts";
 
 const LONGEST_REASON = 200;
-
-interface ShownUnit extends Unit {
-  load: string;
-  files: string[];
-}
-
-/** Without systemd, as in a sandbox, nothing is known of any unit. */
-async function showUnits(names: readonly string[]): Promise<Map<string, ShownUnit>> {
-  const units = names.filter((name) => !name.includes("@."));
-  if (units.length === 0 || rootPrefix() !== "" || !existsSync("/run/systemd/system"))
-    return new Map();
-  const properties = "--property=LoadState,UnitFileState,FragmentPath,DropInPaths,After";
-  const blocks = (await installed(["systemctl", "show", properties, "--", ...units]))?.split(
-    "\n\n",
-  );
-  if (blocks?.length !== units.length) return new Map();
-  return new Map(
-    units.map((unit, at) => {
-      const words = (name: string): string[] =>
-        new RegExp(`^${name}=(.+)$`, "m").exec(blocks[at]!)?.[1]?.split(" ") ?? [];
-      const shown = {
-        load: words("LoadState").join(),
-        enabled: words("UnitFileState").join() === "enabled",
-        after: words("After"),
-        // The cluster puts drop-ins of its own under /run while a resource runs.
-        files: [...words("FragmentPath"), ...words("DropInPaths")].filter(
-          (path) => !path.startsWith("/run/"),
-        ),
-      };
-      return [unit, shown];
-    }),
-  );
-}
-
-/** Those that exist. */
-export async function unitStates(names: readonly string[]): Promise<NodeReport["units"]> {
-  const existing = [...(await showUnits(names))].filter(([, { load }]) => load !== "not-found");
-  return Object.fromEntries(
-    existing.map(([name, { enabled, after }]) => [name, { enabled, after }]),
-  );
-}
 
 /** An agent that cannot be looked at here is left out. */
 export async function agentStates(names: readonly string[]): Promise<AgentStates> {

@@ -9,6 +9,7 @@ import { hostname } from "node:os";
 import { VERSION } from "../../base/mod.ts";
 import {
   BOOT_PATHS,
+  BROKER_CHECKS,
   bootRivals,
   type NodeReport,
   planFor,
@@ -27,14 +28,15 @@ import { Element } from "../../xml/mod.ts";
 import { mailProgram } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
-import { advisedBy, agentStates, unitStates } from "./agents.ts";
+import { advisedBy, agentStates } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { GoodAnswers } from "./good-answers.ts";
 import { lookUpNeeds } from "./needs.ts";
 import { digestServiceFiles } from "./service-files.ts";
-import { testConfigs, volumeSpaces } from "./services.ts";
+import { brokerDefinitions, testConfigs, volumeSpaces } from "./services.ts";
 import { anyCib, installed } from "./source.ts";
+import { unitStates } from "./units.ts";
 
 const FOLDERS = [Paths.cibFolder, "/var/log", "/run"];
 /** A name that has no answer in time counts as unknown to this node, so even a hurried check waits this long. */
@@ -59,11 +61,13 @@ export async function nodeReport(
   const answers = new GoodAnswers(working, node, reuses);
   const needs = lookUpNeeds(plan.needs, budgetMs);
   const advised = within(budgetMs, advisedBy(plan.advisers));
+  const files = { services: plan.services, read: filesBelow };
+  const definitions = brokerDefinitions(plan.services, node, budgetMs);
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),
-      unitStates(plan.units),
+      unitStates(plan),
       answers.validate(plan.validations, deadline),
       testConfigs(plan.configTests, budgetMs),
       volumeSpaces(plan.volumes, budgetMs),
@@ -104,7 +108,8 @@ export async function nodeReport(
     sbd,
     findings: [
       ...runChecks(TAKE_OVER_CHECKS, facts),
-      ...runChecks(STORAGE_CHECKS, { services: plan.services, read: filesBelow }),
+      ...runChecks(STORAGE_CHECKS, files),
+      ...runChecks(BROKER_CHECKS, { ...files, running: await definitions }),
     ],
     nowMs: Date.now(),
     tookMs: Math.round(performance.now() - begun),

@@ -1,7 +1,7 @@
 /** Looks at what this node's services need besides their agents: their files and their disks. */
 
 import { existsSync } from "node:fs";
-import type { NodePlan, NodeReport } from "../../check/mod.ts";
+import { isErasedBroker, type NodePlan, type NodeReport } from "../../check/mod.ts";
 import { baseEnvironment } from "../../host/agents/mod.ts";
 import { rootPrefix, within } from "../../host/os/mod.ts";
 import { reasonOf, run, withoutSecrets } from "./agents.ts";
@@ -27,6 +27,19 @@ export async function testConfigs(
       };
     });
   return (await Promise.all(results)).flat();
+}
+
+/** The users and rights of the RabbitMQ that the cluster runs on this node, as JSON. */
+export async function brokerDefinitions(
+  services: NodePlan["services"],
+  node: string,
+  timeoutMs: number,
+): Promise<string | null> {
+  const runsHere = services
+    .filter(isErasedBroker)
+    .some(({ activeOn }) => activeOn.some(({ name }) => name === node));
+  if (!runsHere || rootPrefix() !== "") return null;
+  return installed(["rabbitmqctl", "--silent", "export_definitions", "-"], timeoutMs);
 }
 
 /** By a program, because a mount whose server is gone blocks whoever asks. */

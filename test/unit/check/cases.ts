@@ -379,6 +379,22 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     "systemctl disable haproxy.service",
   ],
   [
+    "started-by-unit",
+    {
+      resources: unit,
+      report: {
+        units: {
+          "haproxy.service": {
+            enabled: false,
+            after: [],
+            starters: [{ unit: "shop.service", by: "Wants", resourceUnit: null }],
+          },
+        },
+      },
+    },
+    "systemctl edit --full shop.service",
+  ],
+  [
     "capacity",
     {
       resources: service("web", pairs("utilization", "cpu=4")),

@@ -1,7 +1,12 @@
 /** Each check finds its case, and nothing in a cluster that is in order. */
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
-import { CHECKS, STORAGE_CHECKS, TAKE_OVER_CHECKS } from "../../../internal/check/mod.ts";
+import {
+  BROKER_CHECKS,
+  CHECKS,
+  STORAGE_CHECKS,
+  TAKE_OVER_CHECKS,
+} from "../../../internal/check/mod.ts";
 import { FINDINGS, judge } from "../../../internal/status/mod.ts";
 import { generatedPage, PAGE } from "../../checks.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
@@ -187,7 +192,7 @@ test("every check has a case, an id of its own, and its line in the manual", () 
   const ids = Object.values(CHECKS).flatMap((checks) => checks.map(({ id }) => id));
   const tested = [
     ...CASES.map(([kind]) => kind),
-    ...[...TAKE_OVER_CHECKS, ...STORAGE_CHECKS].map(({ id }) => id),
+    ...[...TAKE_OVER_CHECKS, ...STORAGE_CHECKS, ...BROKER_CHECKS].map(({ id }) => id),
   ];
   expect(ids.filter((id) => !tested.includes(id))).toEqual([]);
   const all = [...ids, ...Object.keys(FINDINGS)];

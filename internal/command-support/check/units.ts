@@ -1,0 +1,108 @@
+/** Asks systemd about this node's units, and about what would start them. */
+import { existsSync } from "node:fs";
+import type { NodePlan, NodeReport, Starter } from "../../check/mod.ts";
+import { rootPrefix } from "../../host/os/mod.ts";
+import { installed } from "./source.ts";
+
+/** The settings by which one unit starts another. `Triggers` is that of a socket, a timer or a path. */
+const STARTS = ["Wants", "Requires", "BindsTo", "Upholds", "Triggers"];
+const PROPERTIES = ["Id,LoadState,UnitFileState,FragmentPath,DropInPaths,After", ...STARTS];
+
+/** A machine can have thousands of these, and they start no services. */
+const PASSIVE = /\.(device|slice|swap|scope)$/;
+const MOST_UNITS = 2_000;
+
+export interface ShownUnit {
+  /** Its own name, which differs from that of an alias. */
+  id: string;
+  load: string;
+  enabled: boolean;
+  after: string[];
+  files: string[];
+  starts: { unit: string; by: string }[];
+}
+
+type Show = (names: readonly string[]) => Promise<Map<string, ShownUnit>>;
+
+/** Without systemd, as in a sandbox, nothing is known of any unit. */
+export const showUnits: Show = async (names) => {
+  const units = names.filter((name) => !name.includes("@."));
+  if (units.length === 0 || rootPrefix() !== "" || !existsSync("/run/systemd/system"))
+    return new Map();
+  const argv = ["systemctl", "show", `--property=${PROPERTIES.join()}`, "--", ...units];
+  const blocks = (await installed(argv))?.split("\n\n");
+  if (blocks?.length !== units.length) return new Map();
+  return new Map(units.map((unit, at) => [unit, parseUnit(blocks[at]!)]));
+};
+
+export function parseUnit(block: string): ShownUnit {
+  const words = (name: string): string[] =>
+    new RegExp(`^${name}=(.+)$`, "m").exec(block)?.[1]?.split(" ").map(unquoted) ?? [];
+  return {
+    id: words("Id").join(),
+    load: words("LoadState").join(),
+    enabled: words("UnitFileState").join() === "enabled",
+    after: words("After"),
+    // The cluster puts drop-ins of its own under /run while a resource runs.
+    files: [...words("FragmentPath"), ...words("DropInPaths")].filter(
+      (path) => !path.startsWith("/run/"),
+    ),
+    starts: STARTS.flatMap((by) => words(by).map((unit) => ({ unit, by }))),
+  };
+}
+
+/** systemctl quotes a name with an escape in it, such as `system-serial\x2dgetty.slice`. */
+function unquoted(word: string): string {
+  return word.startsWith('"') ? word.slice(1, -1).replaceAll("\\\\", "\\") : word;
+}
+
+/** The plan's units, as far as they exist. */
+export async function unitStates(
+  { units, resourceUnits, rivalUnits }: Pick<NodePlan, "units" | "resourceUnits" | "rivalUnits">,
+  show = showUnits,
+): Promise<NodeReport["units"]> {
+  const existing = [...(await show(units))].filter(([, { load }]) => load !== "not-found");
+  const watched = existing.filter(
+    ([name, { load }]) => load === "loaded" && rivalUnits.includes(name),
+  );
+  const starters = await startersOf(
+    watched.map(([, { id }]) => id),
+    resourceUnits,
+    show,
+  );
+  return Object.fromEntries(
+    existing.map(([name, { id, enabled, after }]) => [
+      name,
+      { enabled, after, ...(id !== name && { aliasOf: id }), starters: starters.get(id) ?? [] },
+    ]),
+  );
+}
+
+/**
+ * Follows what the boot starts, and then what each resource's unit does. `WantedBy=` of the watched units would not do:
+ * systemd unloads a stopped resource's unit, and forgets its wishes with it.
+ */
+async function startersOf(
+  watched: string[],
+  resourceUnits: string[],
+  show: Show,
+): Promise<Map<string, Starter[]>> {
+  const found = new Map<string, Starter[]>(watched.map((id) => [id, []]));
+  const seen = new Set(watched);
+  for (const resourceUnit of watched.length > 0 ? [null, ...resourceUnits] : []) {
+    let next = [resourceUnit ?? "default.target"];
+    let own: string | undefined;
+    while (next.length > 0 && seen.size < MOST_UNITS) {
+      const level = [...(await show(next)).values()].filter(({ load }) => load === "loaded");
+      own ??= level[0]?.id;
+      next = [];
+      for (const { id, starts } of level)
+        for (const { unit, by } of starts) {
+          if (unit !== own) found.get(unit)?.push({ unit: id, by, resourceUnit });
+          if (!seen.has(unit) && !PASSIVE.test(unit)) next.push(unit);
+          seen.add(unit);
+        }
+    }
+  }
+  return found;
+}
