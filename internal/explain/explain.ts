@@ -16,6 +16,7 @@ import { english, type Message, say } from "../messages/mod.ts";
 import { doubtsAbout, type Resource, roleName, type WorkingSet } from "../scheduler/mod.ts";
 import { actionsOf, type PlannedAction } from "./actions.ts";
 import { Adviser, type Goal } from "./advice.ts";
+import { blockedAlike } from "./blocked-alike.ts";
 import { type Cause, whyOf } from "./cause.ts";
 import { type ChainLink, chainOf } from "./chain.ts";
 import { expiries } from "./expiries.ts";
@@ -54,6 +55,8 @@ export interface Explanation {
     remarks: Message[];
     to_change: Message[];
     nodes: Pick<NodeVerdict, "why_not" | "to_change" | "reasons">[];
+    /** For an instance that is blocked for the same cause as others: what holds for all of them. */
+    shared?: Message;
   };
 }
 
@@ -90,7 +93,12 @@ export function explainResource(
     adviser: new Adviser(working, missing, isIdle(working, outlook)),
     waitsForAll: missing?.votes.waitsForAll === true && missing.votes.total >= missing.votes.needed,
   };
-  return asked.map((resource) => explain(inquiry, resource, only));
+  const shared = only === null ? blockedAlike(working, asked) : null;
+  return asked.map((resource) => {
+    const one = explain(inquiry, resource, only);
+    const sentence = shared?.get(resource);
+    return sentence ? { ...one, messages: { ...one.messages, shared: sentence } } : one;
+  });
 }
 
 /** Why a resource is down in a simulated failure, and what would prevent that. */

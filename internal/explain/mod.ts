@@ -1,5 +1,5 @@
 export { diagnoseLoss, type Explanation, explainResource, fromPartialView } from "./explain.ts";
 export { lifetimeEnd } from "./obstacles.ts";
 export { interruptions } from "./side-effects.ts";
-export { explanationText } from "./text.ts";
+export { explanationsText, explanationText } from "./text.ts";
 export type { NodeExplanation } from "./verdict.ts";

@@ -1,16 +1,34 @@
+import { english } from "../messages/mod.ts";
 import { actionLines } from "./actions.ts";
 import type { Explanation } from "./explain.ts";
 import type { NodeExplanation } from "./verdict.ts";
+
+/** The explanations of a resource's instances. Those that share their cause get one paragraph. */
+export function explanationsText(all: readonly Explanation[]): string[] {
+  const alike = Map.groupBy(all, (one) => one.messages.shared ?? one);
+  return [...alike.values()].flatMap((same, at) => {
+    const one = same[0]!;
+    const { shared } = one.messages;
+    const lines = shared ? [english(shared), ...adviceLines(one)] : explanationText(one);
+    return at === 0 ? lines : ["", ...lines];
+  });
+}
 
 /** The explanation as lines for a person in a hurry: the answer first, the arithmetic last. */
 export function explanationText(one: Explanation): string[] {
   return [
     one.summary,
-    ...one.remarks.map((remark) => `  ${remark}`),
-    ...one.to_change.map((way) => `  to change that: ${way}`),
+    ...adviceLines(one),
     ...chainLines(one),
     ...actionLines(one.actions),
     ...one.nodes.flatMap(nodeLines),
+  ];
+}
+
+function adviceLines({ remarks, to_change }: Explanation): string[] {
+  return [
+    ...remarks.map((remark) => `  ${remark}`),
+    ...to_change.map((way) => `  to change that: ${way}`),
   ];
 }
 

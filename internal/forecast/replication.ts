@@ -12,6 +12,7 @@ import {
   resourceParameters,
   type WorkingSet,
 } from "../scheduler/mod.ts";
+import { awaitedMembers } from "./galera.ts";
 import { liveNodes, serviceName } from "./placement.ts";
 import { type Hindrance, measuredStandby, ownWord } from "./postgresql.ts";
 import type { ForecastStep } from "./types.ts";
@@ -29,9 +30,10 @@ export interface Replica {
 }
 
 /** What an agent has published about one replica. */
-interface Signs {
+export interface Signs {
   id: string;
   attribute(name: string): string | undefined;
+  attributeOn(node: string, name: string): string | undefined;
   parameter(name: string): string | undefined;
   property(name: string): string | undefined;
 }
@@ -49,6 +51,8 @@ interface Replication {
   needsAllPeers?: true;
   /** A former primary needs a new copy of the data, even after a planned switchover. */
   locksPrimaryOut?: true;
+  /** An instance catches up during its promotion, and serves only afterwards. */
+  joinsByPromotion?: true;
   /** For an agent that says why nothing is promoted. */
   readWithoutPrimary?(signs: Signs): Reading | undefined;
 }
@@ -67,8 +71,8 @@ const AGENTS = new Map<string, Replication>([
       readWithoutPrimary: ({ id, attribute }) => ownWord(id, attribute),
     },
   ],
-  // An instance joins the Galera cluster when it is promoted, and gets a score once it may.
-  ["galera", { read: behindWithoutScore }],
+  // An instance gets a score once it may join.
+  ["galera", { read: behindWithoutScore, readWithoutPrimary: galeraWaits, joinsByPromotion: true }],
   // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
   ["redis", { read: behindWithoutScore }],
   ["SAPHana", { read: hana }],
@@ -103,6 +107,12 @@ function byScore({ id, attribute }: Signs, least: number): Reading {
 function behindWithoutScore(signs: Signs): Reading {
   const reading = byScore(signs, 0);
   return reading.state === "behind" ? reading : UNKNOWN;
+}
+
+function galeraWaits(signs: Signs): Reading | undefined {
+  const needed = awaitedMembers(signs);
+  if (needed.length === 0) return undefined;
+  return { ...UNKNOWN, hindrance: { step: "waiting", needed } };
 }
 
 /** The best score needs current data and a connection to all peers. A node without a disk gets one point less. */
@@ -148,6 +158,7 @@ export function replicasOf(working: WorkingSet, instances: readonly Resource[]):
     const reading = read?.({
       id: serviceName(instance),
       attribute: (name) => node.attributes.get(name) ?? host.attributes.get(name),
+      attributeOn: (other, name) => working.nodesByName.get(other)?.attributes.get(name),
       parameter: (name) => resourceParameters(working, instance, node).get(name),
       property: (name) =>
         properties ? usualNvpairs(properties, "cluster_property_set").get(name) : undefined,

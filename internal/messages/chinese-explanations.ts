@@ -17,6 +17,8 @@ export const CHINESE_EXPLANATIONS: Record<keyof typeof ENGLISH_EXPLANATIONS, str
   "explain.be-demoted": "在 {nodes} 上被降级",
   "explain.before": "{first} 先于 {second}",
   "explain.blocked": "它在 {node} 上的[task]操作失败（[reason]），在清理之前它一直受阻",
+  "explain.blocked-alike":
+    "{resource} 在 {nodes} 上受阻，直到被清理为止，因为它的[task]操作在这些节点上以同样的方式失败（[reason]）。",
   "explain.bundle-node": "该节点属于 bundle '{bundle}'",
   "explain.by-attribute": "{what}（节点属性 {values}）",
   "explain.by-strategy": "按 placement-strategy={strategy} 排在最前",

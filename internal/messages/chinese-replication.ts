@@ -9,6 +9,12 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
   "commits-wait.next":
     "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。",
+  "rejoining.text": "{subject} 正在 {nodes} 上重新加入",
+  "rejoining.next":
+    "它正在获取缺失的提交，其间由其他节点提供服务。如果持续不结束，请查看该节点上 MariaDB 的日志。",
+  "bootstrap-waits.text": "{subject} 正在等待 {nodes}，那里可能有最新的提交",
+  "bootstrap-waits.next":
+    "请恢复 {node}，使 {subject} 能在那里启动。如果该节点已永久丢失，'{order}' 会放弃它的提交并继续；参见 'muster help galera'。",
   "replica.lag": "落后 {mebibytes} MiB",
   "replica.late": "落后数秒",
   "replica.starting": "数据库服务正在启动",

@@ -20,6 +20,8 @@ export const ENGLISH_EXPLANATIONS = {
   "explain.before": "{first} before {second}",
   "explain.blocked":
     "its {task} failed on {node} ({reason}), and it is blocked until that is cleaned up",
+  "explain.blocked-alike":
+    "{resource} is blocked on {nodes} until it is cleaned up, because its {task} failed there in the same way ({reason}).",
   "explain.bundle-node": "the node belongs to bundle '{bundle}'",
   "explain.by-attribute": "{what} (node attribute {values})",
   "explain.by-strategy": "comes first by placement-strategy={strategy}",

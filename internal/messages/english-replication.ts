@@ -8,6 +8,12 @@ export const ENGLISH_REPLICATION = {
   "commits-wait.text": "{subject} takes no writes, because no standby is connected",
   "commits-wait.next":
     "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port.",
+  "rejoining.text": "{subject} is rejoining on {nodes}",
+  "rejoining.next":
+    "It fetches the commits that it has missed, while the other nodes serve. If this lasts, read MariaDB's log there.",
+  "bootstrap-waits.text": "{subject} waits for {nodes}, which may have the newest commits",
+  "bootstrap-waits.next":
+    "Bring {node} back, so that {subject} can start there. If it is lost for good, '{order}' goes on without its commits; see 'muster help galera'.",
   "replica.lag": "{mebibytes} MiB behind",
   "replica.late": "some seconds behind",
   "replica.starting": "its server is starting",

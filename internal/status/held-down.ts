@@ -58,7 +58,10 @@ export function byCause({ resources }: Facts, findings: Finding[]): Finding[] {
 
 function together(first: Finding, others: Finding[]): Finding {
   if (others.length === 0) return first;
-  const held = others.filter(({ kind }) => DOWN.includes(kind));
+  const held = others.filter(
+    ({ kind, subject }) =>
+      DOWN.includes(kind) && !(first.kind === "promotion-waits" && subject === first.subject),
+  );
   const alike = [first, ...others].filter(({ kind }) => LEFT_ALONE.includes(kind));
   const what =
     alike.length > 1 && alike[0] === first

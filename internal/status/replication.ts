@@ -1,6 +1,7 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
-import { holdsCommitsBack } from "../forecast/mod.ts";
-import { asMessage, joined, type Message, say } from "../messages/mod.ts";
+import { shell } from "../base/mod.ts";
+import { holdsCommitsBack, lastCommitAttribute, replicationOf } from "../forecast/mod.ts";
+import { asMessage, joined, type Message, nameList, say } from "../messages/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 
@@ -10,7 +11,14 @@ const MEBIBYTE = 2 ** 20;
 
 /** One finding for each resource with a replica that is behind, whether or not it is acknowledged. */
 export function replicasBehind({ resources }: Facts): Finding[] {
-  return resources.flatMap(({ id, serving, replicas = [] }) => {
+  return resources.flatMap((resource) => {
+    const { id, serving, replicas = [] } = resource;
+    const rejoining = rejoiningNodes(resource);
+    if (rejoining.length > 0) {
+      const text = say("rejoining.text", { subject: id, nodes: nameList(rejoining) });
+      const found = { ...finding("replica-behind", id), nodes: rejoining };
+      return { ...found, ...worded(text, say("rejoining.next")) };
+    }
     // Without a primary, a standby that merely waits for one is no problem of its own.
     const behind = replicas.filter(
       ({ state, hindrance }) =>
@@ -32,6 +40,25 @@ export function replicasBehind({ resources }: Facts): Finding[] {
       : say("replica.next");
     return { ...found, ...worded(text, next, joined("comma", reasons)!) };
   });
+}
+
+/** Where an instance of Galera is on its way back into a database that serves. That needs no repair. */
+export function rejoiningNodes({
+  agent,
+  serving,
+  instances,
+  replicas = [],
+}: ResourceState): string[] {
+  if (!serving || !replicationOf(agent)?.joinsByPromotion) return [];
+  const isBehind = (node: string): boolean =>
+    replicas.some((each) => each.node === node && each.state === "behind");
+  return instances
+    .filter(
+      ({ node, state }) =>
+        state === "starting" || state === "promoting" || (state === "unpromoted" && isBehind(node)),
+    )
+    .map(({ node }) => node)
+    .sort();
 }
 
 function why({ hindrance, lagBytes, evidence }: Replica): Message {
@@ -69,9 +96,10 @@ export function commitsWaiting({ resources, nodes }: Facts): Finding[] {
 }
 
 /** Where an agent waits, because going on could lose commits. */
-export function decisionsNeeded({ resources }: Facts): Finding[] {
-  return resources.flatMap(({ id, serving, replicas = [] }) => {
-    const found = replicas.flatMap((each) => (serving ? toRejoin : toPromote)(id, each));
+export function decisionsNeeded({ resources, nodes }: Facts): Finding[] {
+  return resources.flatMap(({ id, agent, serving, replicas = [] }) => {
+    const toServe = replicationOf(agent)?.joinsByPromotion ? toBootstrap : toPromote;
+    const found = replicas.flatMap((each) => (serving ? toRejoin : toServe)(id, each, nodes));
     // Findings of one kind and resource share their id, so the next shows when this one is settled.
     return found.slice(0, 1);
   });
@@ -100,6 +128,22 @@ function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
   if (needed.length === 0) return [found];
   const text = say("promotion-waits.needed", { subject, needed: anyOf(needed) });
   return [{ ...found, ...worded(text, say("promotion-waits.force", { node, order })) }];
+}
+
+/**
+ * As with `toPromote`, the command that can lose commits is only named. A node that is online is not waited for long:
+ * its instance is about to start, or has a finding of its own.
+ */
+function toBootstrap(subject: string, { hindrance }: Replica, all: Facts["nodes"]): Finding[] {
+  const isThere = (name: string): boolean =>
+    all.some((each) => each.name === name && ["online", "joining"].includes(each.state));
+  const nodes = hindrance?.needed?.filter((name) => !isThere(name)) ?? [];
+  const [node] = nodes;
+  if (node === undefined) return [];
+  const order = shell`crm_attribute --node ${node} --lifetime reboot --name ${lastCommitAttribute(subject)} --update 0`;
+  const text = say("bootstrap-waits.text", { subject, nodes: nameList(nodes) });
+  const next = say("bootstrap-waits.next", { subject, node, order });
+  return [{ ...finding("promotion-waits", subject), ...worded(text, next), nodes }];
 }
 
 function anyOf([first = "", ...rest]: string[]): Message {

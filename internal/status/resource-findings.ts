@@ -3,6 +3,7 @@ import { nameList, say } from "../messages/mod.ts";
 import { failsItsChecks, ofChecks } from "./check-findings.ts";
 import { finding } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
+import { rejoiningNodes } from "./replication.ts";
 import { isSteady, serves } from "./resources.ts";
 import type { FindingKind } from "./sentences.ts";
 
@@ -25,7 +26,8 @@ export function* ofInstances({ nodes }: Facts, resource: ResourceState): Generat
     resource.promotedMax ?? 0,
     new Set(instances.map(({ node }) => node)).size,
   );
-  if (serving > 0 && serving < promotions) yield finding("promotions-missing", id);
+  if (serving > 0 && serving + rejoiningNodes(resource).length < promotions)
+    yield finding("promotions-missing", id);
 }
 
 export function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {

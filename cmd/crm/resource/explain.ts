@@ -5,7 +5,7 @@ import { lastLinesOf } from "../../../internal/command-support/service-output/mo
 import {
   type Explanation,
   explainResource,
-  explanationText,
+  explanationsText,
   fromPartialView,
 } from "../../../internal/explain/mod.ts";
 import { missingQuorum } from "../../../internal/pcs/mod.ts";
@@ -25,8 +25,7 @@ export async function explain(call: ResourceCall): Promise<number> {
   const isPartial = isLive && (await hasPartialView());
   const all = isPartial ? seen.map(fromPartialView) : seen;
   if (output.isText) {
-    const texts = all.map((one) => explanationText(one).join("\n"));
-    output.write(`${texts.join("\n\n")}\n`);
+    output.write(`${explanationsText(all).join("\n")}\n`);
     if (isLive) output.write(await lastLinesOf(resourceId(call.tool)));
   }
   output.add(new Element("explanations", {}, all.map(explanationXml)));

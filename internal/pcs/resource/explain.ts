@@ -3,7 +3,7 @@ import { upgradeCib } from "../../cib/mod.ts";
 import {
   type Explanation,
   explainResource,
-  explanationText,
+  explanationsText,
   fromPartialView,
 } from "../../explain/mod.ts";
 import { primitivesNamed } from "../../forecast/mod.ts";
@@ -60,8 +60,7 @@ export async function explainVerb(
   if (format === "json")
     context.print(pythonJson({ resources: explanations.map(withoutMessages) }));
   else {
-    const gap = (i: number) => (i > 0 ? [""] : []);
-    context.print(...explanations.flatMap((one, i) => [...gap(i), ...explanationText(one)]));
+    context.print(...explanationsText(explanations));
     if (isOnCluster(context.env)) await printLastLines(context, working, id, only);
   }
 }
