@@ -16,6 +16,8 @@ const ANSWERS_MS = 10 * 60_000;
 const OUTDATED_MS = 3 * ANSWERS_MS;
 /** The repair of a machine or a device changes nothing in the CIB. So its fault is looked at again, less often the longer it lasts. */
 const REPAIR = { leastMs: 30_000, shareOfAge: 1 / 4 };
+/** A node that has just booted may be online a moment before its pcsd answers. */
+const SILENCE_MS = 5_000;
 
 export function keysOf({ cibVersion, nodes, resources }: Facts): Pick<Saved, "keys" | "states"> {
   const configuration = cibVersion.replace(/\.\d+$/, "");
@@ -60,10 +62,10 @@ function describes(saved: Saved, facts: Facts): boolean {
 export function isCurrent(saved: Saved | null, facts: Facts): boolean {
   if (!hasRecentAnswers(saved) || !describes(saved, facts)) return false;
   if ((saved.cibVersion ?? facts.cibVersion) !== facts.cibVersion) return false;
-  const pauseMs = Math.max(REPAIR.leastMs, REPAIR.shareOfAge * (saved.faultsAgeMs ?? 0));
-  return (
-    ageOf(saved.endedMs) < pauseMs || counting(faultsIn(saved.findings.lasting), facts).length === 0
-  );
+  const faults = counting(faultsIn(saved.findings.lasting), facts);
+  const leastMs = faults.some(({ trait }) => trait === "incomplete") ? SILENCE_MS : REPAIR.leastMs;
+  const pauseMs = Math.max(leastMs, REPAIR.shareOfAge * (saved.faultsAgeMs ?? 0));
+  return faults.length === 0 || ageOf(saved.endedMs) < pauseMs;
 }
 
 function faultsIn(findings: Finding[]): Finding[] {

@@ -67,3 +67,8 @@ test("a new fault is soon looked at again, an old one later, and an old result i
   expect(after([SILENT], BEFORE, { faultsAgeMs: 600_000 }, 40_000)).toEqual(["warning", true]);
   expect(after([], BEFORE, {}, 3_600_000)).toEqual(["unknown", false]);
 });
+
+test("a node that did not answer is asked again sooner than other faults are looked at", () => {
+  expect(after([SILENT], BEFORE, {}, 8_000)).toEqual(["warning", false]);
+  expect(after([found("disk-full", {})], BEFORE, {}, 8_000)).toEqual(["warning", true]);
+});
