@@ -7,8 +7,8 @@ import type { StorageFacts } from "./storage-settings.ts";
 import type { Check } from "./types.ts";
 
 export interface BrokerFacts extends StorageFacts {
-  /** What `rabbitmqctl export_definitions` prints on this node; null if no broker answers there. */
-  running: string | null;
+  /** What `rabbitmqctl export_definitions` prints on this node. */
+  running: string;
 }
 
 /** RabbitMQ's tools can write only to its own folder. */
@@ -85,9 +85,9 @@ function isSaved(
   );
 }
 
-function parse(text: string | null): Definitions | null {
+function parse(text: string): Definitions | null {
   try {
-    return Definitions.parse(JSON.parse(text ?? ""));
+    return Definitions.parse(JSON.parse(text));
   } catch {
     return null;
   }

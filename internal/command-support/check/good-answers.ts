@@ -82,6 +82,13 @@ export class GoodAnswers {
     });
   }
 
+  /** For a costly question. `ask` gives the faults, or null if it has had no answer. */
+  async faults<T>(question: string, ask: () => Promise<T[] | null>): Promise<T[]> {
+    const found = question in this.#before.good ? [] : await ask();
+    if (found?.length === 0) this.#now.good[question] = [];
+    return found ?? [];
+  }
+
   save(): void {
     try {
       writeAtomic(underRoot(FILE), JSON.stringify(this.#now));

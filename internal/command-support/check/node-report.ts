@@ -62,12 +62,15 @@ export async function nodeReport(
   const needs = lookUpNeeds(plan.needs, budgetMs);
   const advised = within(budgetMs, advisedBy(plan.advisers));
   const files = { services: plan.services, read: filesBelow };
-  const definitions = brokerDefinitions(plan.services, node, budgetMs);
+  const ofBroker = answers.faults("broker", async () => {
+    const running = await brokerDefinitions(plan.services, node, budgetMs);
+    return running === null ? null : runChecks(BROKER_CHECKS, { ...files, running });
+  });
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),
-      unitStates(plan),
+      unitStates(plan, budgetMs),
       answers.validate(plan.validations, deadline),
       testConfigs(plan.configTests, budgetMs),
       volumeSpaces(plan.volumes, budgetMs),
@@ -75,6 +78,7 @@ export async function nodeReport(
       addressesOf(conf, Math.max(SHORTEST_LOOKUP_MS, budgetMs)),
       sbdState(disks, machine.sbdSettings, budgetMs),
       runningDaemons(),
+      ofBroker,
     ]);
   answers.save();
   // What the CIB asks of a cluster node, such as SBD disks, a remote node need not have.
@@ -109,7 +113,7 @@ export async function nodeReport(
     findings: [
       ...runChecks(TAKE_OVER_CHECKS, facts),
       ...runChecks(STORAGE_CHECKS, files),
-      ...runChecks(BROKER_CHECKS, { ...files, running: await definitions }),
+      ...(await ofBroker),
     ],
     nowMs: Date.now(),
     tookMs: Math.round(performance.now() - begun),

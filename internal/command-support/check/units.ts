@@ -1,7 +1,7 @@
 /** Asks systemd about this node's units, and about what would start them. */
 import { existsSync } from "node:fs";
 import type { NodePlan, NodeReport, Starter } from "../../check/mod.ts";
-import { rootPrefix } from "../../host/os/mod.ts";
+import { rootPrefix, within } from "../../host/os/mod.ts";
 import { installed } from "./source.ts";
 
 /** The settings by which one unit starts another. `Triggers` is that of a socket, a timer or a path. */
@@ -59,21 +59,19 @@ function unquoted(word: string): string {
 /** The plan's units, as far as they exist. */
 export async function unitStates(
   { units, resourceUnits, rivalUnits }: Pick<NodePlan, "units" | "resourceUnits" | "rivalUnits">,
+  timeoutMs: number,
   show = showUnits,
 ): Promise<NodeReport["units"]> {
   const existing = [...(await show(units))].filter(([, { load }]) => load !== "not-found");
   const watched = existing.filter(
     ([name, { load }]) => load === "loaded" && rivalUnits.includes(name),
   );
-  const starters = await startersOf(
-    watched.map(([, { id }]) => id),
-    resourceUnits,
-    show,
-  );
+  const ids = watched.map(([, { id }]) => id);
+  const starters = await within(timeoutMs, startersOf(ids, resourceUnits, show));
   return Object.fromEntries(
     existing.map(([name, { id, enabled, after }]) => [
       name,
-      { enabled, after, ...(id !== name && { aliasOf: id }), starters: starters.get(id) ?? [] },
+      { enabled, after, ...(id !== name && { aliasOf: id }), starters: starters?.get(id) ?? [] },
     ]),
   );
 }

@@ -20,7 +20,7 @@ const importing = (text: string, path = FILE) => ({
   [path]: text,
 });
 
-function lost(files: Record<string, string>, running: string | null = definitions(USERS)) {
+function lost(files: Record<string, string>, running = definitions(USERS)) {
   const read = (paths: string[]) =>
     Object.entries(files)
       .filter(([path]) => paths.some((each) => path.startsWith(each)))
@@ -54,5 +54,5 @@ test("saved users raise nothing, nor does a broker that gives no answer", () => 
   expect(lost(importing(definitions(USERS)))).toBeUndefined();
   const plain = definitions(USERS).replaceAll("password_hash", "password");
   expect(lost(importing(plain))).toBeUndefined();
-  expect(lost({}, null)).toBeUndefined();
+  expect(lost({}, "Error: the node is starting")).toBeUndefined();
 });

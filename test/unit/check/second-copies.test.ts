@@ -17,7 +17,11 @@ async function findingsFor(resources: string, settings: Record<string, string>):
         return [name, parseUnit(`Id=${id}\n${settings[id] ?? ""}\nLoadState=${load}`)];
       }),
     );
-  const units = await unitStates(planFor(clusterOf(inputOf({ resources })).working, "node1"), show);
+  const units = await unitStates(
+    planFor(clusterOf(inputOf({ resources })).working, "node1"),
+    60_000,
+    show,
+  );
   return inspected({ resources, report: { units } })
     .findings.filter(({ kind }) => kind === "enabled-at-boot" || kind === "started-by-unit")
     .map(({ kind, fix }) => `${kind}: ${fix}`);
