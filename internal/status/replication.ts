@@ -43,20 +43,12 @@ export function replicasBehind({ resources }: Facts): Finding[] {
 }
 
 /** Where an instance of Galera is on its way back into a database that serves. That needs no repair. */
-export function rejoiningNodes({
-  agent,
-  serving,
-  instances,
-  replicas = [],
-}: ResourceState): string[] {
-  if (!serving || !replicationOf(agent)?.joinsByPromotion) return [];
-  const isBehind = (node: string): boolean =>
-    replicas.some((each) => each.node === node && each.state === "behind");
+export function rejoiningNodes(resource: ResourceState): string[] {
+  const { agent, serving, instances, promotedMax = 0 } = resource;
+  const hasRoom = instances.filter(({ state }) => state === "promoted").length < promotedMax;
+  if (!serving || !hasRoom || !replicationOf(agent)?.joinsByPromotion) return [];
   return instances
-    .filter(
-      ({ node, state }) =>
-        state === "starting" || state === "promoting" || (state === "unpromoted" && isBehind(node)),
-    )
+    .filter(({ state }) => ["starting", "unpromoted", "promoting"].includes(state))
     .map(({ node }) => node)
     .sort();
 }

@@ -35,10 +35,11 @@ const findingsOf = (cib: ReturnType<typeof cluster>) =>
   judge(factsOf(read(cib), "node1")).findings.filter(({ subject }) => subject === "db");
 
 test.each([
-  ["waits for its turn", STARTED],
-  ["copies the database", PROMOTING],
-])("an instance that %s is rejoining, and needs no repair", (_, third) => {
-  const found = findingsOf(cluster([[PROMOTED], [PROMOTED], [third]]));
+  ["has no score yet", STARTED, ""],
+  ["waits for its turn", STARTED, "master-db=100"],
+  ["copies the database", PROMOTING, "master-db=100"],
+])("an instance that %s is rejoining, and needs no repair", (_, third, score) => {
+  const found = findingsOf(cluster([[PROMOTED], [PROMOTED], [third, score]]));
   expect(found.map(({ text }) => text)).toContain("db is rejoining on node3");
   expect(found.map(({ text, next }) => text + next).join()).not.toMatch(/repair|loses|fewer/);
 });
