@@ -141,7 +141,16 @@ export function generatedPages(): [path: string, text: string][] {
     .filter((name) => name.endsWith(".md"))
     .map((name) => [join(MANUAL, name), readFileSync(join(MANUAL, name), "utf8")] as const)
     .filter(([, text]) => text.includes("<!-- generated: "))
-    .map(([path, text]) => [path, text.replace(marked, renew)]);
+    .map(([path, text]): [string, string] => [path, text.replace(marked, renew)])
+    .concat([withGalera("openstack.yaml")]);
+}
+
+/** An example whose database is that of galera.yaml. The packages ship each example as a complete file. */
+function withGalera(name: string): [path: string, text: string] {
+  const resource = /^ {2}galera-clone:\n.*?\n\n/ms;
+  const [source, path] = ["galera.yaml", name].map((each) => join(MANUAL, "examples", each));
+  const [part] = resource.exec(readFileSync(source!, "utf8"))!;
+  return [path!, readFileSync(path!, "utf8").replace(resource, () => part)];
 }
 
 if (import.meta.main) for (const [path, text] of generatedPages()) writeFileSync(path, text);

@@ -2,8 +2,9 @@ import { isIP } from "node:net";
 import { parseCheckTarget } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { out, UsageError } from "../../internal/command-support/program/mod.ts";
-import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
+import { exampleIds, fillExample, SAMPLE_CHECK } from "../../internal/config-file/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
+import galera from "../../packaging/docs/examples/galera.yaml" with { type: "text" };
 import haproxy from "../../packaging/docs/examples/haproxy.yaml" with { type: "text" };
 import nfs from "../../packaging/docs/examples/nfs.yaml" with { type: "text" };
 import openstack from "../../packaging/docs/examples/openstack.yaml" with { type: "text" };
@@ -18,6 +19,8 @@ interface Example {
   samples?: Record<string, string>;
   /** Further keys, which have no default. */
   choices?: (keyof typeof CHOICES)[];
+  /** The health check without `check=…`, where the example's guide sets the service up to pass it. */
+  check?: string;
   /** Fits the filled file to the cluster. */
   adapt?: (text: string, nodes: string[], values: Map<string, string>) => string;
 }
@@ -74,7 +77,17 @@ const EXAMPLES = new Map<string, Example>([
       adapt: adaptDatabase,
     },
   ],
-  ["openstack", { text: openstack, about: "a control plane, with up to two addresses" }],
+  ["galera", { text: galera, about: "MariaDB with Galera", adapt: adaptGalera }],
+  [
+    "openstack",
+    {
+      text: openstack,
+      about: "a control plane, with a public, an internal and Redis's address",
+      choices: ["check"],
+      check: SAMPLE_CHECK,
+      adapt: promoteAll,
+    },
+  ],
 ]);
 
 const LIST = [...EXAMPLES].map(([name, { about, samples = {}, choices = [] }]) =>
@@ -123,7 +136,7 @@ export async function main(argv: string[]): Promise<number> {
     throw new UsageError(
       "a prefix begins with a letter, and has only letters, digits, '-', '_' and '.'",
     );
-  const [check, failover = "safe"] = [values.get("check"), values.get("failover")];
+  const [check, failover = "safe"] = [values.get("check") ?? example.check, values.get("failover")];
   const target = check === undefined ? null : parseCheckTarget(check);
   if (target?.ok === false) throw new UsageError(`the check ${target.error}`);
   if (failover !== "safe" && failover !== "fast")
@@ -164,6 +177,19 @@ function adaptDatabase(text: string, nodes: string[], values: Map<string, string
   return text
     .replace("version: 17", version === undefined ? "# $&" : `version: ${version}`)
     .replace("synchronous: true", `synchronous: ${nodes.length !== 2}`);
+}
+
+/** Galera serves clients only on the nodes where it is promoted. */
+function promoteAll(text: string, nodes: string[]): string {
+  return text.replace("promoted-max: 3", `promoted-max: ${nodes.length || 3}`);
+}
+
+function adaptGalera(text: string, nodes: string[]): string {
+  if (nodes.length === 1 || nodes.length === 2)
+    throw new UsageError(
+      "Galera needs three nodes, because it stops when it loses half of them. For two nodes, see 'muster help database'",
+    );
+  return promoteAll(text, nodes);
 }
 
 function readValues(words: string[], keys: string[]): Map<string, string> {

@@ -3,6 +3,7 @@ import {
   type Document,
   isMap,
   isScalar,
+  isSeq,
   type Pair,
   parseDocument,
   type Scalar,
@@ -26,6 +27,9 @@ export interface ExampleValues {
   isFast?: boolean;
 }
 
+/** The health check in the examples' files that stands for the user's own. */
+export const SAMPLE_CHECK = "http://localhost/";
+
 /** The fence devices are left out: a cluster has its own. */
 export function fillExample(
   text: string,
@@ -40,18 +44,17 @@ export function fillExample(
   const unused = [
     ...resourcesOf(document, /^stonith:/),
     ...slots.slice(addresses.length || slots.length),
-  ].map(({ key }) => key.value);
+  ];
   document.delete("fencing-levels");
-  visit(document, {
-    Pair: (_, { key }) => (isScalar(key) && unused.includes(key.value) ? visit.REMOVE : undefined),
-    Scalar: (place, { value }) =>
-      typeof place === "number" && unused.includes(value) ? visit.REMOVE : undefined,
-  });
+  leaveOut(
+    document,
+    unused.map(({ key }) => key.value),
+  );
   const all = new Map([...nodeReplacements(nodes), ...replacements]);
   if (all.size > 0) replaceAll(document, all);
   if (prefix !== undefined) prefixIds(document, prefix);
   for (const { value: resource } of resourcesOf(document, /:/)) {
-    if (check && resource!.hasIn(["meta", "health-check"]))
+    if (check && resource!.getIn(["meta", "health-check"]) === SAMPLE_CHECK)
       resource!.setIn(["meta", "health-check"], check);
     if (isFast) resource!.setIn(["meta", "requires"], "quorum");
   }
@@ -78,6 +81,25 @@ export function fillExample(
       .replace(/^(resources:\n)\s*\n/m, "$1")
       .replace(/^(?=\w)/m, scope),
   );
+}
+
+/** A service goes with its own address: without an address for Redis, the OpenStack example has no Redis. */
+function leaveOut(document: Document, resources: unknown[]): void {
+  const colocations = document.getIn(["constraints", "colocation"]);
+  const served = (isSeq(colocations) ? colocations.items.filter(isMap) : [])
+    .filter((each) => resources.includes(each.get("resource")))
+    .map((each) => each.get("with"));
+  const isUnused = (id: unknown): boolean => resources.includes(id) || served.includes(id);
+  visit(document, {
+    Pair: (_, { key }) => (isScalar(key) && isUnused(key.value) ? visit.REMOVE : undefined),
+    Scalar: (place, { value }) =>
+      typeof place === "number" && isUnused(value) ? visit.REMOVE : undefined,
+    Map: (place, constraint) =>
+      typeof place === "number" &&
+      ["resource", "first"].some((key) => isUnused(constraint.get(key)))
+        ? visit.REMOVE
+        : undefined,
+  });
 }
 
 function resourcesOf(document: Document, agent: RegExp): Pair<Scalar, YAMLMap>[] {

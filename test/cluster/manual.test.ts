@@ -185,7 +185,7 @@ function simulation(name: string): Place {
       <status>${nodes.map((node) => `<node_state ${node} ${state}/>`).join("")}</status></cib>`,
   );
   shell(["muster", "links", "bin"]);
-  const variables = { CIB_file, IPMI_PASSWORD: "secret", GALERA_CHECK_PASSWORD: "secret" };
+  const variables = { CIB_file, IPMI_PASSWORD: "secret" };
   const run = (command: string): Outcome => shell(script(command), variables);
   return {
     run,
@@ -207,9 +207,8 @@ test("the OpenStack guide, simulated", async () => {
   const place = simulation("openstack");
   must(place, 'pcs stonith create fence fence_sandbox pcmk_host_list="node1 node2 node3"');
   const faults = await follow("openstack", place, {
-    sections: /^[2-4]\./,
+    sections: /^[23]\.|^Take a/,
     rules: {
-      read: { skip: "the variables are set" },
       "muster apply": { add: "--yes --force" },
       "pcs node standby": { before: () => promote(place, "galera", [100, 100, 100]) },
     },

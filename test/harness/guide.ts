@@ -123,6 +123,12 @@ const pageOf = (guide: string): string =>
 /** The first YAML file that a guide shows. */
 export const shownFile = (guide: string): string => /```yaml\n([^`]*)/.exec(pageOf(guide))![1]!;
 
+/** The files that a guide shows with their path in a first comment. */
+export function shownFiles(guide: string): { path: string; text: string }[] {
+  const blocks = pageOf(guide).matchAll(/```\w+\n(# (\/\S+)\n[^`]*)/g);
+  return [...blocks].map(([, text, path]) => ({ path: path!, text: text! }));
+}
+
 /** Runs the guide's commands in order, and returns the faults. MUSTER_TRANSCRIPT=1 prints all output. */
 export async function follow(guide: string, place: Place, plan: Plan = {}): Promise<string[]> {
   const steps = stepsOf(pageOf(guide)).filter(

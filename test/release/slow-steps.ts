@@ -43,7 +43,7 @@ const JOURNEYS = ["three", "pair"].flatMap((shape) => [
 const OF_CLUSTERS: Step[] = [
   inLab("more-health", "health local reloads stacked-interface slow-start dead-back-end"),
   given(`EARLIER_DEB=${LAST_DEB}`, inLab("watchdog-upgrade", "watchdog-life local upgrade")),
-  ...["database-faults", "database-life"].map(ours),
+  ...["database-faults", "database-life", "galera", "openstack"].map(ours),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
   inLab("check", "check local mistakes failures pair guides size others"),
   ...["sbd", "quorum-device", "sites", "moments", "commands", "edges", "signals"].map(ours),

@@ -533,7 +533,7 @@ describe("the examples", () => {
     `<status>${states.join("")}</status>`,
   );
   const secrets = {
-    variables: { IPMI_PASSWORD: "secret-1", GALERA_CHECK_PASSWORD: "secret-2" },
+    variables: { IPMI_PASSWORD: "secret-1" },
     files: { "secrets/pdu-community": "secret-3" },
   };
 
@@ -556,6 +556,8 @@ describe("the examples", () => {
         {
           "database.yaml": ["primary-address"],
           "postgresql.yaml": ["primary-address"],
+          "galera.yaml": ["database-address"],
+          "openstack.yaml": ["address-redis"],
           "nfs.yaml": ["file-system", "nfs-server", "nfs-export", "nfs-address"],
         }[name] ?? [],
       );

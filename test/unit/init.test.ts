@@ -165,7 +165,7 @@ test("a cluster that has started is not set up again", () => {
   );
 });
 
-test.each(["web-service", "haproxy", "nfs", "postgresql", "openstack"])(
+test.each(["web-service", "haproxy", "nfs", "postgresql", "galera", "openstack"])(
   "%s.yaml is filled in",
   (name) => {
     const text = readFileSync(
@@ -190,7 +190,28 @@ test.each(["web-service", "haproxy", "nfs", "postgresql", "openstack"])(
   },
 );
 
-test.each(["web-service", "haproxy", "nfs", "postgresql", "openstack"])(
+test("the OpenStack example has Redis only with a third address, and a check of its own for cinder-volume", () => {
+  const text = readFileSync(
+    `${import.meta.dir}/../../packaging/docs/examples/openstack.yaml`,
+    "utf8",
+  );
+  const settingsFor = (...addresses: string[]): string => {
+    const values = { nodes: [], addresses, replacements: new Map(), check: "http://localhost:81/" };
+    const filled = fillExample(text, values);
+    return filled.ok ? JSON.stringify(parse(filled.value)) : filled.error;
+  };
+  expect(settingsFor("10.1.1.1", "10.1.1.2")).not.toContain("redis");
+  const whole = settingsFor("10.1.1.1", "10.1.1.2", "10.1.1.3");
+  expect(whole).toContain(
+    '{"resource":"address-redis","with":"redis-clone","with-role":"Promoted"}',
+  );
+  expect(whole.match(/(?<="health-check":")[^"]+/g)).toEqual([
+    "http://localhost:81/",
+    "/etc/muster/health-checks/cinder-volume",
+  ]);
+});
+
+test.each(["web-service", "haproxy", "nfs", "postgresql", "galera", "openstack"])(
   "with a prefix, %s.yaml names no id of the plain file",
   (name) => {
     const path = `${import.meta.dir}/../../packaging/docs/examples/${name}.yaml`;

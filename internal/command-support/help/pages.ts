@@ -20,6 +20,7 @@ import fileServer from "../../../packaging/docs/file-server.md" with { type: "te
 import filesAndEnvironment from "../../../packaging/docs/files-and-environment.md" with {
   type: "text",
 };
+import galera from "../../../packaging/docs/galera.md" with { type: "text" };
 import haproxy from "../../../packaging/docs/haproxy.md" with { type: "text" };
 import healthChecks from "../../../packaging/docs/health-checks.md" with { type: "text" };
 import incident from "../../../packaging/docs/incident.md" with { type: "text" };
@@ -67,6 +68,7 @@ export const GUIDES: Record<string, string> = {
   "health-checks": healthChecks,
   "file-server": fileServer,
   database,
+  galera,
   openstack,
   "remote-nodes": remoteNodes,
   "shared-file-systems": sharedFileSystems,

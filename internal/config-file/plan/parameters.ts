@@ -120,7 +120,8 @@ function checkUse({ element, agent, place }: Subject, force: boolean): void {
     .flatMap((each) => each.elements());
   const actions = agent.actions.map(({ name }) => name);
   for (const name of new Set(operations.map((each) => each.get("name") ?? ""))) {
-    if (actions.includes(name) || ["start", "stop", "monitor"].includes(name)) continue;
+    // Some agents, such as rabbitmq-cluster, handle notifications without saying so in their metadata.
+    if (actions.includes(name) || ["start", "stop", "monitor", "notify"].includes(name)) continue;
     objectTo(at, `the agent has no operation '${name}'${suggestion(name, actions)}`, force);
   }
   const defaults = element.ancestor("configuration")?.first("op_defaults");

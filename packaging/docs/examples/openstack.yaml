@@ -1,14 +1,9 @@
-# The stateful part of an OpenStack control plane on three controllers: Galera, RabbitMQ, haproxy
-# with its addresses, and cinder-volume, which must run only once. The API services need no cluster.
-
-properties:
-  cluster-recheck-interval: 60s
+# The stateful part of an OpenStack control plane on three controllers: Galera, RabbitMQ, haproxy with its addresses,
+# cinder-volume, which must run only once, and Redis if it is given an address. See 'muster help openstack'.
 
 resource-defaults:
-  resource-stickiness: INFINITY
-
-operation-defaults:
-  timeout: 120s
+  # Nothing moves back when a controller returns.
+  resource-stickiness: 100
 
 nodes:
   node1: &controller
@@ -31,6 +26,7 @@ resources:
     parameters: {<<: *ipmi, ip: 198.51.100.13, pcmk_host_list: node3}
 
   galera-clone:
+    # MariaDB runs only while its instance is promoted. The instances join one after the other.
     meta: {promotable: true, promoted-max: 3, ordered: true}
     clone:
       galera:
@@ -38,20 +34,31 @@ resources:
         parameters:
           wsrep_cluster_address: gcomm://node1,node2,node3
           enable_creation: true
-          check_user: clustercheck
-          check_passwd: {env: GALERA_CHECK_PASSWORD}
+          # The agent's default is in a folder that Debian 13 lacks.
+          log: /var/lib/mysql/mariadb.log
+        # An instance rejoins by itself, so a failure needs no cleanup.
+        meta: {failure-timeout: 10min}
         operations:
-          - {name: monitor, interval: 20s, timeout: 30s}
           - {name: monitor, interval: 10s, timeout: 30s, role: Promoted}
-          - {name: promote, timeout: 300s, on-fail: block}
+          # An instance that waits finds out here whether it may join.
+          - {name: monitor, interval: 5s, timeout: 30s, role: Unpromoted}
+          # After a crash, the start replays InnoDB's log to find the last commit.
+          - {name: start, timeout: 300s}
+          # A node that was away for long copies the whole database. Allow for that.
+          - {name: promote, timeout: 600s}
+          - {name: demote, timeout: 120s}
+          - {name: stop, timeout: 120s}
 
   rabbitmq-clone:
     meta: {notify: true, ordered: true, interleave: true}
     clone:
       rabbitmq:
         agent: ocf:heartbeat:rabbitmq-cluster
+        meta: {failure-timeout: 10min}
         operations:
-          - {name: monitor, interval: 10s, timeout: 40s}
+          # Each monitor runs rabbitmqctl three times, which takes seconds on a busy controller.
+          - {name: monitor, interval: 30s, timeout: 120s}
+          - {name: notify, timeout: 120s}
           - {name: start, timeout: 200s}
           - {name: stop, timeout: 200s}
 
@@ -60,20 +67,61 @@ resources:
     clone:
       haproxy:
         agent: systemd:haproxy
+        meta:
+          # The addresses leave a haproxy that hangs, or that reaches no back end while another one does.
+          health-check: http://localhost/
+          failure-timeout: 10min
+        operations:
+          - {name: monitor, interval: 10s, timeout: 100s}
+          - {name: start, timeout: 100s}
+          - {name: stop, timeout: 100s}
 
   address-public:
     agent: ocf:heartbeat:IPaddr2
-    parameters: {ip: 192.0.2.10, cidr_netmask: 32}
+    parameters: {ip: 192.0.2.10, cidr_netmask: 24}
+    # An address leaves a node that has lost its network.
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
   address-internal:
     agent: ocf:heartbeat:IPaddr2
-    parameters: {ip: 203.0.113.10, cidr_netmask: 32}
+    parameters: {ip: 192.0.2.11, cidr_netmask: 24}
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
 
   cinder-volume:
     agent: systemd:cinder-volume
+    meta:
+      # This program fails if cinder-volume has stopped reporting to the database.
+      health-check: /etc/muster/health-checks/cinder-volume
+      move-after-failures: 3
+      failure-timeout: 10min
+    operations:
+      - {name: monitor, interval: 10s, timeout: 100s}
+      - {name: start, timeout: 100s}
+      - {name: stop, timeout: 100s}
+
+  redis-clone:
+    meta: {promotable: true, promoted-max: 1, notify: true, interleave: true}
+    clone:
+      redis:
+        agent: ocf:heartbeat:redis
+        meta: {failure-timeout: 10min}
+        operations:
+          - {name: monitor, interval: 5s, timeout: 60s, role: Promoted}
+          - {name: monitor, interval: 20s, timeout: 60s, role: Unpromoted}
+          # A replica copies all data when it starts, and when it is told of a new primary.
+          - {name: start, timeout: 200s}
+          - {name: notify, timeout: 200s}
+          - {name: promote, timeout: 120s}
+          - {name: demote, timeout: 120s}
+          - {name: stop, timeout: 200s}
+
+  address-redis:
+    agent: ocf:heartbeat:IPaddr2
+    parameters: {ip: 192.0.2.12, cidr_netmask: 24}
+    meta: {failure-timeout: 10min}
 
 tags:
   addresses: [address-public, address-internal]
-  control-plane: [galera-clone, rabbitmq-clone, haproxy-clone, cinder-volume]
+  control-plane: [galera-clone, rabbitmq-clone, haproxy-clone, cinder-volume, redis-clone]
 
 constraints:
   location:
@@ -84,8 +132,12 @@ constraints:
       resource-discovery: never
   colocation:
     - {resource: addresses, with: haproxy-clone}
+    - {resource: address-redis, with: redis-clone, with-role: Promoted}
   order:
-    - {first: addresses, then: haproxy-clone, kind: Optional}
+    # The addresses leave a node before its haproxy stops. They do not wait for haproxy's start on another node.
+    - {first: addresses, first-action: stop, then: haproxy-clone, then-action: stop, kind: Optional, symmetrical: false}
+    - {first: redis-clone, first-action: promote, then: address-redis, then-action: start}
+    # These two are optional, so that a restart of the database or of RabbitMQ does not restart cinder-volume.
     - {first: galera-clone, first-action: promote, then: cinder-volume, then-action: start, kind: Optional}
     - {first: rabbitmq-clone, then: cinder-volume, kind: Optional}
 

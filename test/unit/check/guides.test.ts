@@ -23,7 +23,7 @@ const MONITOR = "operations: [{name: monitor, interval: 30s}]";
 const WEB = `web: {agent: "ocf:pacemaker:Dummy"}`;
 const FENCE = `fence: {agent: "stonith:fence_sandbox", parameters: {pcmk_host_list: "node1,node2,node3,far1"}}`;
 const SECRETS = {
-  variables: { IPMI_PASSWORD: "a", GALERA_CHECK_PASSWORD: "b" },
+  variables: { IPMI_PASSWORD: "a" },
   files: { "secrets/pdu-community": "c" },
 };
 
@@ -32,6 +32,7 @@ test.each([
   ["pgsql", example("database")],
   ["database", example("postgresql").replace("resources:", `$&\n  ${FENCE}`)],
   ["file-server", example("nfs").replace("resources:", `$&\n  ${FENCE}`)],
+  ["galera", example("galera").replace("resources:", `$&\n  ${FENCE}`)],
   ["openstack", example("openstack")],
   [
     "sbd",
