@@ -6,7 +6,12 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { commandRights, pcsdRoutes, runPcsCommands, siteRoutes } from "../internal/api/mod.ts";
 import { Limits } from "../internal/base/mod.ts";
-import { CLUSTER_OPTIONS, findClusterOption } from "../internal/cib/mod.ts";
+import {
+  CLUSTER_OPTIONS,
+  findClusterOption,
+  type KnownOption,
+  OWN_META,
+} from "../internal/cib/mod.ts";
 import { nodeEndpoints } from "../internal/node/mod.ts";
 import { RING_REQUESTS } from "../internal/ring/requests.ts";
 import { CORRECTIONS } from "../internal/scheduler/mod.ts";
@@ -112,6 +117,10 @@ export function generatedParts(): Record<string, string> {
     "options-without-effect": table(
       ["option", "why"],
       options.flatMap(({ name, noEffect }) => (noEffect ? [[code(name), noEffect]] : [])),
+    ),
+    meta: table(
+      ["meta attribute", "default", "meaning"],
+      OWN_META.map((meta: KnownOption) => [code(meta.name), meta.default ?? "none", meta.short]),
     ),
     limits: limitTables(),
     corrections: correctionLists(),

@@ -75,6 +75,8 @@ async function wordsAfter(program: string, words: string[], begun: string): Prom
   const option = words.at(-1) ?? "";
   if (Object.hasOwn(OPTION_VALUES, option)) return namesOf(OPTION_VALUES[option]!, begun);
   if (program === "pcs") {
+    if (words[0] === "resource" && words.includes("meta") && words.length > 2)
+      return (await import("../../internal/cib/mod.ts")).RESOURCE_META_NAMES;
     const { completionAt } = await import("../../internal/pcs/mod.ts");
     const { verbs, kinds } = await completionAt(words);
     return [...verbs, ...(await Promise.all(kinds.map((kind) => namesOf(kind, begun)))).flat()];

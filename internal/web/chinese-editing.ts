@@ -101,6 +101,16 @@ export const CHINESE_EDITING = {
   "It is set. Leave this empty to keep it.": "已设置。留空则保持不变。",
   "How strongly the resource prefers to stay on its current node": "留在当前节点的倾向程度",
   "The resource leaves a node after this many failures there": "在一个节点上失败这么多次后迁走",
+  "A URL or a program that tells whether the service answers its clients":
+    "用于判断服务是否应答客户端的 URL 或程序",
+  "The check fails when no good answer has come for this long":
+    "这么长时间没有正常应答，检查即告失败",
+  "The address leaves a node that has lost its network": "节点失去该地址所在的网络时，地址迁走",
+  "The resource leaves a node after this many failures there, unless it is the last node":
+    "在一个节点上失败这么多次后迁走，除非它是最后一个节点",
+  "The monitor runs at once when a process of the service ends": "服务的进程结束时立即运行监控",
+  "This fence device is asked whether a silent node has power":
+    "向此隔离设备询问无响应的节点是否通电",
   "A failure expires after this time": "经过这段时间后清除失败记录",
   "If not all resources can run, those with a higher priority go first":
     "无法全部运行时，优先级高的资源先运行",

@@ -8,7 +8,7 @@ import { overriddenProperties } from "./overridden-properties.ts";
 import { takenReplicaNames } from "./replica-names.ts";
 import { settingMistakes } from "./settings.ts";
 
-export { numberMistake, settingMistake } from "./settings.ts";
+export { numberMistake, RESOURCE_META_NAMES, settingMistake } from "./settings.ts";
 export { ordersAgainstGroups };
 
 /** One sentence for each likely mistake in a CIB, or in a part of one. */

@@ -6,6 +6,7 @@ import {
   CLUSTER_OPTIONS,
   FENCING_OPTIONS,
   type KnownOption,
+  OWN_META,
   PRIMITIVE_META,
   RENAMED_OPTIONS,
 } from "../options/mod.ts";
@@ -24,12 +25,10 @@ const RESOURCE_META: readonly Setting[] = [
   ...ofType("score", "clone-max clone-min clone-node-max promoted-max promoted-node-max"),
   ...ofType("score", "master-max master-node-max"),
   ...ofType("string", "container provides"),
-  ...ofType("boolean", "muster-watch muster-power-check"),
-  ...ofType("switch", "follow-network"),
-  ...ofType("check", "health-check"),
-  ...ofType("duration", "health-check-timeout"),
-  ...ofType("count", "move-after-failures"),
+  ...OWN_META,
 ];
+
+export const RESOURCE_META_NAMES: string[] = RESOURCE_META.map(({ name }) => name);
 
 const OPERATION_META: readonly Setting[] = [
   ...ofType("duration", "timeout interval start-delay"),

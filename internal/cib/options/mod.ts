@@ -1,6 +1,7 @@
 export { FENCING_OPTIONS } from "./fencing.ts";
 export { isNewerFeatureSet, newerCibWarnings } from "./newer-cib.ts";
 export { stopsOrphans, stopsOrphansNow } from "./orphans.ts";
+export { OWN_META } from "./own-meta.ts";
 export {
   BOOTSTRAP_SET,
   ClusterProperties,

@@ -1,5 +1,6 @@
 /** The format of the configuration file. `mapping/` says where each key is stored in the CIB. */
 import { z } from "zod";
+import { OWN_META } from "../../cib/mod.ts";
 import { type AllowedExpressions, ON_FAIL } from "../../pcs/mod.ts";
 import { Agent, Count, entry, Flag, Id, oneOf, rule, Score, Text, Time, Value } from "./values.ts";
 
@@ -8,11 +9,16 @@ const Action = oneOf("start", "stop", "promote", "demote");
 const Kind = oneOf("Mandatory", "Optional", "Serialize");
 const Names = z.array(Text).min(1);
 const Pairs = z.record(Text.min(1), Value);
+/** An editor offers these names. Any other is allowed too. */
+const MetaPairs = Pairs.meta({
+  id: "MetaAttributes",
+  properties: Object.fromEntries(OWN_META.map(({ name, short }) => [name, { description: short }])),
+});
 
 /** Names and values; or a list of such sets with rules, of which the first that applies counts. */
-function settings(id: string, allowed: AllowedExpressions): z.ZodType {
-  const set = entry({ rule: rule(allowed).optional(), values: Pairs });
-  return z.union([Pairs, z.array(set)]).meta({ id });
+function settings(id: string, allowed: AllowedExpressions, pairs = Pairs): z.ZodType {
+  const set = entry({ rule: rule(allowed).optional(), values: pairs });
+  return z.union([pairs, z.array(set)]).meta({ id });
 }
 
 const Settings = settings("Settings", {});
@@ -65,7 +71,9 @@ const renamed = {
 const anyResource = {
   description: Text.optional(),
   parameters: NodeSettings.optional().describe("For the agent: see 'pcs resource describe AGENT'"),
-  meta: Settings.optional().describe("For the cluster, such as resource-stickiness"),
+  meta: settings("ResourceMeta", {}, MetaPairs)
+    .optional()
+    .describe("For the cluster, such as resource-stickiness"),
 };
 
 const withAgent = {
@@ -295,7 +303,7 @@ export const ConfigFile = entry({
     "With 'services', --prune deletes only services, with their constraints, tags and templates",
   ),
   properties: Settings.describe("Cluster properties: see 'pcs property describe'"),
-  "resource-defaults": settings("ResourceDefaults", { resource: true }),
+  "resource-defaults": settings("ResourceDefaults", { resource: true }, MetaPairs),
   "operation-defaults": settings("OperationDefaults", {
     resource: true,
     op: true,

@@ -14,7 +14,7 @@ import {
   type Section,
   settingSections,
 } from "./form.ts";
-import { CLONE_META, metaFields, RESOURCE_META } from "./meta.ts";
+import { CLONE_META, DEVICE_META, metaFields, RESOURCE_META } from "./meta.ts";
 
 const FENCE = "stonith:";
 /** Fence agents have dozens of parameters in no useful order. */
@@ -113,7 +113,7 @@ export async function newResource(source: FormSource): Promise<Form> {
     sections: [
       { legend: "Resource", fields },
       ...parameterSections(agent, described, []),
-      { legend: "Meta-attributes", fields: metaFields(RESOURCE_META, []), folded: true },
+      { legend: "Meta-attributes", fields: metaFields(offersFor(agent), []), folded: true },
     ],
     command: (input) => createCommand(agent, input),
   };
@@ -145,6 +145,10 @@ function nextInterval(interval: string): string {
   return `${Math.floor((parseIntervalMs(interval) ?? 0) / 1000) + 1}s`;
 }
 
+function offersFor(agent: string): typeof RESOURCE_META {
+  return agent.startsWith(FENCE) ? DEVICE_META : RESOURCE_META;
+}
+
 export async function editResource(source: FormSource): Promise<Form> {
   const resource = resourceOf(source);
   const { id, kind, agent, meta } = resource;
@@ -165,7 +169,7 @@ export async function editResource(source: FormSource): Promise<Form> {
     sections: [
       ...parameterSections(agent, described, resource.parameters),
       { legend: "Operations", fields: operationFields(resource, described), folded: true },
-      { legend: "Meta-attributes", fields: metaFields(RESOURCE_META, meta), folded: true },
+      { legend: "Meta-attributes", fields: metaFields(offersFor(agent), meta), folded: true },
     ],
     command: (input) => [
       agent.startsWith(FENCE) ? "stonith" : "resource",

@@ -2,7 +2,7 @@
 import { newColocation, newLocation, newOrder } from "./constraints.ts";
 import { type Form, type FormSource, requireChange, settingSections } from "./form.ts";
 import { groupMember, newClone, newGroup } from "./groups.ts";
-import { metaFields, OPERATION_META, RESOURCE_META } from "./meta.ts";
+import { DEFAULT_META, metaFields, OPERATION_META } from "./meta.ts";
 import { editResource, newFenceDevice, newResource } from "./resources.ts";
 
 const USUAL_PROPERTIES =
@@ -29,7 +29,7 @@ function defaults({ configuration }: FormSource): Form {
     sections: [
       {
         legend: "Meta-attributes",
-        fields: metaFields(RESOURCE_META, configuration.resourceDefaults),
+        fields: metaFields(DEFAULT_META, configuration.resourceDefaults),
       },
     ],
     command: (input) => ["resource", "defaults", "update", ...requireChange(input.changes("meta"))],

@@ -1,0 +1,42 @@
+import type { KnownOption } from "./types.ts";
+
+/**
+ * The meta attributes that muster has beyond Pacemaker's. The validation, the schema of the configuration file,
+ * the page's forms, the completion and the manual's reference all read this table.
+ */
+export const OWN_META = [
+  {
+    name: "health-check",
+    type: "check",
+    short: "A URL or a program that tells whether the service answers its clients",
+  },
+  {
+    name: "health-check-timeout",
+    type: "duration",
+    default: "2500ms",
+    short: "The check fails when no good answer has come for this long",
+  },
+  {
+    name: "follow-network",
+    type: "switch",
+    default: "false",
+    short: "The address leaves a node that has lost its network",
+  },
+  {
+    name: "move-after-failures",
+    type: "count",
+    short: "The resource leaves a node after this many failures there, unless it is the last node",
+  },
+  {
+    name: "muster-watch",
+    type: "boolean",
+    default: "true",
+    short: "The monitor runs at once when a process of the service ends",
+  },
+  {
+    name: "muster-power-check",
+    type: "boolean",
+    default: "true",
+    short: "This fence device is asked whether a silent node has power",
+  },
+] as const satisfies readonly KnownOption[];
