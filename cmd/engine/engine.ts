@@ -40,6 +40,7 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
   // Empty, so that it needs no room.
   writeFileSync(marker, "");
+  const passedChecks = underRoot(Paths.passedChecks);
   const history = CrmshHistory.toSyslog(settings["PCMK_logfacility"]);
   const host = new EngineHost({
     ringSocket: underRoot(Paths.ringSocket),
@@ -50,6 +51,8 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
     probeDisk: () => cibDisk.run({ type: "probe", folder: underRoot(Paths.eventFolder) }),
     refreshCheck: checkRefresher(agents),
     storeCheck,
+    storePassedChecks: (checks) =>
+      cibDisk.run({ type: "file", path: passedChecks, text: checks.join("\n") }),
     marker: { clear: () => disk.remove(marker) },
     journal,
     ready: () => {
@@ -80,6 +83,11 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
       uptimeMs: () => uptime() * 1000,
       lastEngineLeftServices,
       journal: journal.read(),
+      passedChecks: (
+        await Bun.file(passedChecks)
+          .text()
+          .catch(() => "")
+      ).split("\n"),
       dcVersion: `${PACEMAKER_VERSION}-muster`,
       ocfRoot: underRoot(Paths.ocfRoot),
       runFolder: underRoot("/run"),

@@ -1,4 +1,4 @@
-/** The meta attributes `health-check` and `follow-network`, and the node attributes that carry their results. */
+/** The meta attributes `health-check`, `follow-check` and `follow-network`, and the node attributes that carry their results. */
 import { err, isTrue, ok, type Result } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { holdersOf, usualParameters } from "./inheritance.ts";
@@ -7,18 +7,35 @@ import { usualNvpairs } from "./rules/nvpairs.ts";
 
 /** Only programs in this folder are run, so the right to set a meta attribute is no right to run anything as root. */
 export const CHECK_FOLDER = "/etc/muster/health-checks";
+export const CHECK_USER_AGENT = "muster-health-check";
 const TIMEOUT_MS = { usual: 2_500, least: 1_000, most: 600_000 };
+const INTERVAL_MS = { usual: 1_000, least: 500, most: 600_000 };
+/** A busy service looks like a hung one for many seconds. It is also the time for which a check has to pass to count as well again. */
+export const PATIENCE_MS = 60_000;
+const RESTART_MS = { usual: PATIENCE_MS, least: 1_000, most: 86_400_000 };
 const LONGEST_CHECK = 1_000;
 const FORMS = `write http://localhost:PORT/PATH, the same with https, tcp://localhost:PORT or ${CHECK_FOLDER}/NAME`;
 
 export type CheckTarget =
-  | { type: "http" | "https" | "tcp"; host: string; port: number; path: string }
+  | {
+      type: "http" | "https" | "tcp";
+      host: string;
+      port: number;
+      path: string;
+      hostHeader?: string;
+      statuses?: number[];
+    }
   | { type: "program"; path: string };
 
 export interface HealthCheck {
   target: CheckTarget;
   /** The check fails when it has had no good answer for this long. */
   timeoutMs: number;
+  intervalMs: number;
+  /** It is a `follow-check`: every node makes it, wherever the resource runs. */
+  isFollowed: boolean;
+  /** Null for never. */
+  restart: { afterMs: number; afterWrongAnswers: boolean } | null;
 }
 
 export interface FollowedAddress {
@@ -40,22 +57,8 @@ export function avoidAttribute(kind: CheckKind, resource: string): string {
   return `#avoid-${kind}-${resource}`;
 }
 
-/** The value of that attribute. */
-export interface AvoidMark {
-  /** Counts the moves that are made on trial. It is 0 where another node is known to do better. */
-  serial: number;
-  /** The last move has not helped, so the service is to go back to this node. */
-  backTo?: string | undefined;
-}
-
-export function printAvoidMark({ serial, backTo = "" }: AvoidMark): string {
-  return `${serial} ${backTo}`.trim();
-}
-
-export function parseAvoidMark(text: string): AvoidMark {
-  const [serial, backTo] = text.split(" ");
-  return { serial: Number(serial) || 0, backTo };
-}
+/** The value of that attribute. Nodes of 0.5.0 also write others, to ask for a move on a guess; those are ignored. */
+export const AVOID_MARK = "0";
 
 export function parseCheckAttribute(
   name: string,
@@ -98,18 +101,85 @@ function withDefaults(primitive: Element): Element[] {
   return [...holdersOf(primitive), ...defaults];
 }
 
-/** A check on a group belongs to its last member, which is the service that the others prepare for. */
+/** The statuses of `health-check-status`, such as `401,403`. Null if the text is no such list. */
+export function parseStatuses(text: string): number[] | null {
+  const words = text.trim().split(/[\s,]+/);
+  return words.every((word) => /^[2-5]\d\d$/.test(word)) ? words.map(Number) : null;
+}
+
+/** Nothing else may stand in a header. */
+export function isHostName(text: string): boolean {
+  return /^[\w.-]{1,253}(:\d{1,5})?$/.test(text);
+}
+
+/**
+ * A group's `health-check` belongs to its last member, which is the service that the others prepare for.
+ * Its `follow-check` belongs to the first member, and so moves all.
+ */
 export function healthCheckOf(primitive: Element): Result<HealthCheck> | null {
-  const group = primitive.parent?.name === "group" ? primitive.parent : null;
-  const inherits = group === null || group.elements("primitive").at(-1) === primitive;
-  const text = metaOf(holdersOf(primitive).slice(0, inherits ? undefined : 1), "health-check");
+  const members =
+    primitive.parent?.name === "group" ? primitive.parent.elements("primitive") : [primitive];
+  const checkOf = (name: string, heir: Element | undefined): string | undefined =>
+    metaOf(holdersOf(primitive).slice(0, heir === primitive ? undefined : 1), name);
+  const followed = checkOf("follow-check", members[0]);
+  const text = followed || checkOf("health-check", members.at(-1));
   if (!text) return null;
   const target = parseCheckTarget(text);
   if (!target.ok) return target;
-  const timeout = metaOf(withDefaults(primitive), "health-check-timeout");
-  const wantedMs = (timeout && parseIntervalMs(timeout)) || TIMEOUT_MS.usual;
-  const timeoutMs = Math.min(TIMEOUT_MS.most, Math.max(TIMEOUT_MS.least, wantedMs));
-  return ok({ target: target.value, timeoutMs });
+  const setting = (name: string): string =>
+    metaOf(withDefaults(primitive), `health-check-${name}`) ?? "";
+  const [host, statuses, restart] = [
+    setting("host"),
+    parseStatuses(setting("status")),
+    setting("restart"),
+  ];
+  const restartMs = restart === "" ? null : parseIntervalMs(restart);
+  return ok({
+    target: {
+      ...target.value,
+      ...(isHostName(host) && { hostHeader: host }),
+      ...(statuses && { statuses }),
+    },
+    timeoutMs: within(TIMEOUT_MS, parseIntervalMs(setting("timeout"))),
+    intervalMs: within(INTERVAL_MS, parseIntervalMs(setting("interval"))),
+    isFollowed: Boolean(followed),
+    // A value that is not understood may have been meant as "never".
+    restart:
+      followed || (restart !== "" && !restartMs)
+        ? null
+        : { afterMs: within(RESTART_MS, restartMs), afterWrongAnswers: restartMs !== null },
+  });
+}
+
+function within({ usual, least, most }: typeof TIMEOUT_MS, wantedMs: number | null): number {
+  return Math.min(most, Math.max(least, wantedMs || usual));
+}
+
+/** The primitives that run together with one: itself, its group, and what a colocation names with them. */
+export function companionsOf(primitive: Element): Element[] {
+  const configuration = primitive.ancestor("configuration");
+  const named = (id: string | null): Element[] => {
+    const tagged = configuration
+      ?.first("tags")
+      ?.child("tag", id ?? "")
+      ?.elements("obj_ref");
+    const ids = tagged?.map((each) => each.id) ?? [id ?? ""];
+    return ids.flatMap((each) => [
+      ...(configuration?.first("resources")?.byId(each)?.walk() ?? []),
+    ]);
+  };
+  const own = [...holdersOf(primitive).slice(1), primitive].flatMap((each) => [...each.walk()]);
+  const colocated = (configuration?.first("constraints")?.elements("rsc_colocation") ?? [])
+    .filter((each) => !each.get("score")?.startsWith("-"))
+    .map((each) =>
+      [
+        each.get("rsc"),
+        each.get("with-rsc"),
+        ...each.descendants("resource_ref").map(({ id }) => id),
+      ].flatMap(named),
+    )
+    .filter((all) => all.some((each) => own.includes(each)));
+  return [...new Set([own, ...colocated].flat())].filter(({ name }) => name === "primitive");
 }
 
 /** The address that a resource adds to its node, if it does. */

@@ -101,6 +101,10 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
       ? ["notice", say(`${check}-check-passed`, { resource, node })]
       : ["debug", say("check-ended", { resource, node })];
   },
+  "service-killed": ({ kind, resource, node, afterMs }) => [
+    "warning",
+    say(kind, { resource, node, seconds: Math.round(afterMs / 1000) }),
+  ],
   "ticket-changed": ({ kind, ticket, from, to }) => ["debug", say(kind, { ticket, from, to })],
   "configuration-changed": ({ kind, ...values }) => ["info", say(kind, values)],
   "configuration-edits": ({ kind, version, edits }) => ["info", say(kind, { version, edits })],

@@ -5,6 +5,8 @@ export const MISSES = [
   "silent",
   "refused",
   "no-http",
+  "broken-off",
+  "not-on-address",
   "status",
   "exit",
   "foreign-address",

@@ -102,6 +102,8 @@ const ClusterEvent = z.discriminatedUnion("kind", [
     // For how long clients have already been without the service.
     missedMs: z.number().optional(),
   }),
+  // Its stop after a failed health check was about to time out.
+  event("service-killed", { resource: text, node, afterMs: number }),
   event("ticket-changed", { ticket: text, from: text, to: text }),
   event("configuration-changed", { version: text, user: text, origin: text }),
   // `uncloned`: the primitives that the change has taken out of a clone.

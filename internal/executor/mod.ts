@@ -13,6 +13,7 @@ export {
   parameterVariables,
 } from "./environment.ts";
 export { Executor } from "./executor.ts";
+export { killAfterMsOf, restartsOnFailure } from "./health-failures.ts";
 export {
   awaitsOrigin,
   changesState,

@@ -349,8 +349,7 @@ function* remarks(
   for (const { check, node, state, miss } of checkReportsOf(working, resource))
     if (
       miss &&
-      state !== "doubtful" &&
-      state !== "unknown" &&
+      (state === "failing" || state === "starting") &&
       resource.activeOn.some(({ name }) => name === node)
     )
       yield say(`explain.${check}-check-fails`, { node, why: missMessage(miss) });

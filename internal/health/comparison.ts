@@ -4,6 +4,23 @@ import type { Report } from "./report.ts";
 const STEADY_MS = 5_000;
 /** When a shared cause begins, the doubts of the other nodes arrive within this time after our own failure. */
 const SETTLE_MS = 300;
+/** Both times allow for checks that are this far apart. */
+const USUAL_INTERVAL_MS = 1_000;
+
+/** Tells whether a time has come, and notes the earliest that has not. */
+export class Deadlines {
+  dueMs = Infinity;
+  readonly #nowMs: number;
+
+  constructor(nowMs: number) {
+    this.#nowMs = nowMs;
+  }
+
+  reached(atMs: number): boolean {
+    if (atMs > this.#nowMs) this.dueMs = Math.min(this.dueMs, atMs);
+    return atMs <= this.#nowMs;
+  }
+}
 
 /** A node that reaches the other nodes but not the gateway still serves the clients in its own network. */
 function rankOf({ state, miss }: Report): number {
@@ -21,52 +38,73 @@ interface Seen extends Report {
 
 /** The reports of all nodes on one check, in the order of the ring. All times are on this node's monotonic clock. */
 export class Comparison {
+  readonly steadyMs: number;
+  /** When another node last began to fail. */
+  peerFailedMs = -Infinity;
+  /** The check has failed on some node, and has passed on none since. */
+  isOutage = false;
   readonly #self: string;
+  readonly #settleMs: number;
   #seen = new Map<string, Seen>();
+  #isOutdone = false;
 
-  constructor(self: string) {
+  constructor(self: string, intervalMs: number) {
+    const lagMs = Math.max(0, intervalMs - USUAL_INTERVAL_MS);
     this.#self = self;
+    this.steadyMs = STEADY_MS + lagMs;
+    this.#settleMs = SETTLE_MS + lagMs;
   }
 
   get peers(): Seen[] {
     return [...this.#seen].flatMap(([node, seen]) => (node === this.#self ? [] : seen));
   }
 
-  /** For a check that was changed: what the nodes have said so far is neither news nor a sign of a better place. */
-  withoutRanks(): this {
-    for (const seen of this.#seen.values()) seen.rank = 0;
-    return this;
+  /** False if no other node makes the check. */
+  get allPeersFail(): boolean {
+    const asking = this.peers.filter(({ state }) => state !== "stopped" && state !== "unknown");
+    return asking.length > 0 && asking.every(({ rank }) => rank === 0);
   }
 
-  /** Returns the states that are new. */
-  update(reports: ReadonlyMap<string, Report>, nowMs: number): Report["state"][] {
+  update(reports: ReadonlyMap<string, Report>, nowMs: number): void {
     const before = this.#seen;
-    const news: Report["state"][] = [];
     this.#seen = new Map();
     for (const [node, report] of reports) {
       const last = before.get(node);
       const rank = report.state === "doubtful" ? (last?.rank ?? 0) : rankOf(report);
       const rankMs = last?.rank === rank ? last.rankMs : nowMs;
       const stateMs = last?.state === report.state ? last.stateMs : nowMs;
-      if (last?.state !== report.state) news.push(report.state);
       this.#seen.set(node, { ...report, rank, rankMs, stateMs });
+      if (report.state !== "failing" || last?.state === "failing") continue;
+      this.isOutage = true;
+      if (node !== this.#self) this.peerFailedMs = nowMs;
     }
-    return news;
+    if (reports.values().some(({ state }) => state === "passing")) this.isOutage = false;
   }
 
-  /** From when on another node counts as the better place; Infinity if none is. */
-  outdoneAtMs(own: Report): number {
+  /** From when on another node has done better for long enough; Infinity if none does. */
+  steadyAtMs(own: Report): number {
     const better = this.#better(own).filter(({ state }) => state !== "doubtful");
-    const steadyMs = Math.min(...better.map(({ rankMs }) => rankMs + STEADY_MS));
+    return Math.min(...better.map(({ rankMs }) => rankMs + this.steadyMs));
+  }
+
+  /** Whether this node should be avoided, because another is known to be the better place. */
+  isOutdone(own: Report, time: Deadlines): boolean {
+    this.#isOutdone = this.#isOutdone
+      ? this.#isStillOutdone(own)
+      : time.reached(this.#outdoneAtMs(own));
+    return this.#isOutdone;
+  }
+
+  #outdoneAtMs(own: Report): number {
+    const steadyMs = this.steadyAtMs(own);
     if (own.state === "starting" || own.state === "stopped") return steadyMs;
     // While our own report has not come round the ring, we cannot have heard the others either.
     const heard = this.#seen.get(this.#self);
     if (own.state !== "failing" || heard?.state !== "failing") return Infinity;
-    return Math.max(steadyMs, heard.stateMs + SETTLE_MS);
+    return Math.max(steadyMs, heard.stateMs + this.#settleMs);
   }
 
-  /** Whether a node that is avoided should remain so. */
-  isStillOutdone(own: Report): boolean {
+  #isStillOutdone(own: Report): boolean {
     if (own.state === "failing" && rankOf(own) === 0) return true;
     return own.state !== "unknown" && this.#better(own).length > 0;
   }

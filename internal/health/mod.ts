@@ -1,9 +1,10 @@
 /** Health checks and the networks of addresses: what a node reports, and what it does about a failure. */
 export { type Circumstances, NetworkJudge, ServiceJudge } from "./judges.ts";
 export { Neighbours } from "./neighbours.ts";
-export { parseReport, printReport, type Report, STATES } from "./report.ts";
+export { parseReport, printReport, type Report, SPARED, STATES } from "./report.ts";
 export {
   type Attempt,
+  longestWaitMs,
   missedForMs,
   NETWORK_NOTICE_MS,
   type Sample,

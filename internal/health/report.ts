@@ -7,16 +7,35 @@ import { MISSES, type Miss } from "../events/mod.ts";
  */
 export const STATES = ["passing", "doubtful", "failing", "starting", "stopped", "unknown"] as const;
 
-export interface Report {
+/** Why a service that fails its check is not restarted. followed: the fault has come with an address, which stays too. */
+export const SPARED = ["alive", "forbidden", "unproven", "all-fail", "followed"] as const;
+
+/** What will become of a service that fails its check. The times are in seconds since 1970. */
+export interface Outlook {
+  spared?: (typeof SPARED)[number] | undefined;
+  since?: number | undefined;
+  restartAt?: number | undefined;
+}
+
+export interface Report extends Outlook {
   state: (typeof STATES)[number];
   miss?: Miss | undefined;
   /** The node's own address on the network, which the other nodes ask for. */
   address?: string | undefined;
+  /** A good answer has just come, after the timeout. This is not published. */
+  isLate?: boolean;
 }
 
 /** As in `failing miss=status detail=503`. */
-export function printReport({ state, miss, address }: Report): string {
-  const pairs = Object.entries({ miss: miss?.code, detail: miss?.detail, address });
+export function printReport({ state, miss, address, spared, since, restartAt }: Report): string {
+  const pairs = Object.entries({
+    miss: miss?.code,
+    detail: miss?.detail,
+    address,
+    spared,
+    since,
+    restartAt,
+  });
   return [state, ...pairs.filter(([, value]) => value).map((pair) => pair.join("="))].join(" ");
 }
 
@@ -29,5 +48,8 @@ export function parseReport(text: string): Report {
     state: STATES.find((each) => each === first) ?? "unknown",
     miss: code && { code, detail: pairs.get("detail") ?? "" },
     address: pairs.get("address"),
+    spared: SPARED.find((each) => each === pairs.get("spared")),
+    since: Number(pairs.get("since")) || undefined,
+    restartAt: Number(pairs.get("restartAt")) || undefined,
   };
 }

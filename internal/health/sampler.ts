@@ -1,4 +1,4 @@
-import type { FollowedAddress, HealthCheck } from "../cib/mod.ts";
+import { type FollowedAddress, type HealthCheck, PATIENCE_MS } from "../cib/mod.ts";
 import type { Miss } from "../events/mod.ts";
 import type { Cancel } from "../ports/mod.ts";
 import { printReport, type Report } from "./report.ts";
@@ -13,6 +13,13 @@ const INCONCLUSIVE: Miss["code"][] = ["foreign-address", "bad-program", "cannot-
 /** The kernel is sure of these, so a second look is enough. */
 const CERTAIN: Miss["code"][] = ["no-interface", "no-carrier"];
 
+const SILENT: Miss = { code: "silent", detail: "" };
+
+/** For how long one request may wait for its answer. */
+export function longestWaitMs({ timeoutMs, restart }: HealthCheck): number {
+  return timeoutMs + Math.max(PATIENCE_MS, restart?.afterMs ?? 0);
+}
+
 /** For how long a check has missed when it begins to fail. A network's check has no `timeoutMs` of its own. */
 export function missedForMs(
   miss: Miss | undefined,
@@ -21,24 +28,30 @@ export function missedForMs(
   return miss && CERTAIN.includes(miss.code) ? TICK_MS : timeoutMs;
 }
 
-/** What a node wants checked again and again. `peers`: the other nodes' addresses on that network. */
+/** What a node wants checked again and again. `addresses`: the service's floating ones. `peers`: the other nodes' addresses on that network. */
 export type Watch =
-  | ({ kind: "service"; resource: string } & HealthCheck)
+  | ({ kind: "service"; resource: string; addresses: string[] } & HealthCheck)
   | ({ kind: "network"; peers: string[] } & FollowedAddress);
 
-/** The result of one attempt. It has passed if it has no `miss`. */
-export type Sample = Omit<Report, "state">;
+/** The result of one attempt. It has passed if it has no `miss`, or only `not-on-address`. */
+export type Sample = Pick<Report, "miss" | "address">;
 export type Attempt = (done: (sample: Sample) => void) => Cancel;
+
+interface Open {
+  tick: number;
+  cancel: Cancel;
+  isOverdue: boolean;
+}
 
 /** Repeats a check, and tells of changes: passing, doubtful, failing or unknown. */
 export class Sampler {
   readonly #attempt: Attempt;
   readonly #tell: (report: Report) => void;
-  readonly #isNetwork: boolean;
-  readonly #timeoutTicks: number;
+  readonly #ticks: { interval: number; retry: number; timeout: number; patience: number };
   /** Requests overlap, so that one that is stuck does not decide alone. */
   readonly #mostOpen: number;
-  readonly #open = new Set<{ tick: number; cancel: Cancel }>();
+  /** The oldest first. */
+  readonly #open = new Set<Open>();
   #tick = 0;
   /** When the first attempt after the last good answer began. */
   #askedAt: number | null = null;
@@ -46,48 +59,65 @@ export class Sampler {
   #told: Report | null = null;
 
   constructor(watch: Watch, attempt: Attempt, tell: (report: Report) => void) {
+    const check = watch.kind === "service" ? watch : null;
+    const ticks = (ms: number): number => Math.ceil(ms / TICK_MS);
+    const interval = ticks(check?.intervalMs ?? TICK_MS);
+    const timeout = ticks(check?.timeoutMs ?? NETWORK_TIMEOUT_MS);
+    const retry = Math.ceil(Math.min(interval / 2, timeout / 5));
+    const patience = check ? ticks(longestWaitMs(check)) : 0;
+    this.#ticks = { interval, retry, timeout, patience };
     this.#attempt = attempt;
     this.#tell = tell;
-    this.#isNetwork = watch.kind === "network";
-    const timeoutMs = watch.kind === "network" ? NETWORK_TIMEOUT_MS : watch.timeoutMs;
-    this.#timeoutTicks = Math.ceil(timeoutMs / TICK_MS);
-    this.#mostOpen = watch.kind === "service" && watch.target.type === "program" ? 2 : 4;
+    this.#mostOpen = check?.target.type === "program" ? 2 : 4;
     this.#ask();
   }
 
-  /** A service is asked at every second tick, and at each one while its state is open. */
+  /** A service is asked more often while its state is open. */
   tick(): void {
+    const { interval, retry, timeout, patience } = this.#ticks;
     this.#tick += 1;
     for (const open of this.#open) {
-      if (this.#tick - open.tick < this.#timeoutTicks) continue;
-      this.#open.delete(open);
-      open.cancel();
-      if (open.tick >= (this.#askedAt ?? Infinity))
-        this.#last = { miss: { code: "silent", detail: "" } };
+      const age = this.#tick - open.tick;
+      if (age < timeout) continue;
+      const isCurrent = open.tick >= (this.#askedAt ?? Infinity);
+      if (isCurrent && !open.isOverdue) this.#last = { miss: SILENT };
+      open.isOverdue = true;
+      // The oldest keeps its place in the service's queue, because only a late answer tells busy from hung.
+      const [oldest] = this.#open;
+      if (open !== oldest || !isCurrent || age >= patience) this.#drop(open);
     }
-    const isUndecided = this.#askedAt !== null && this.#tick - this.#askedAt < this.#timeoutTicks;
-    if (this.#isNetwork || isUndecided || this.#tick % 2 === 0) this.#ask();
+    const isUndecided = this.#askedAt !== null && this.#tick - this.#askedAt < timeout;
+    if (this.#tick % (isUndecided ? retry : interval) === 0) this.#ask();
     this.#judgeWait();
   }
 
   close(): void {
-    for (const open of this.#open) {
-      this.#open.delete(open);
-      open.cancel();
-    }
+    for (const open of this.#open) this.#drop(open);
+  }
+
+  #drop(open: Open): void {
+    this.#open.delete(open);
+    open.cancel();
   }
 
   #ask(): void {
-    if (this.#open.size >= this.#mostOpen) return;
+    if ([...this.#open].filter(({ isOverdue }) => !isOverdue).length >= this.#mostOpen) return;
     this.#askedAt ??= this.#tick;
-    const open = { tick: this.#tick, cancel: (): void => undefined };
+    const open = { tick: this.#tick, cancel: (): void => undefined, isOverdue: false };
     this.#open.add(open);
     open.cancel = this.#attempt((sample) => {
       if (!this.#open.delete(open)) return;
+      // A request that was passed over is lost, and must leave its place to a newer one.
+      for (const each of this.#open) if (each.isOverdue) this.#drop(each);
+      const passes = sample.miss === undefined || sample.miss.code === "not-on-address";
+      if (passes && open.isOverdue)
+        return this.#told?.state === "failing"
+          ? this.#tell({ ...this.#told, isLate: true })
+          : undefined;
       this.#last = sample;
-      if (sample.miss && !INCONCLUSIVE.includes(sample.miss.code)) return this.#judgeWait();
+      if (!passes && !INCONCLUSIVE.includes(sample.miss!.code)) return this.#judgeWait();
       this.#askedAt = null;
-      this.#report(sample.miss ? "unknown" : "passing");
+      this.#report(passes ? "passing" : "unknown");
       this.#last = {};
     });
   }
@@ -96,7 +126,7 @@ export class Sampler {
     if (this.#askedAt === null) return;
     const waited = this.#tick - this.#askedAt;
     const { miss } = this.#last;
-    const limit = missedForMs(miss, this.#timeoutTicks * TICK_MS) / TICK_MS;
+    const limit = missedForMs(miss, this.#ticks.timeout * TICK_MS) / TICK_MS;
     if (waited >= limit || this.#told?.state === "failing") this.#report("failing");
     else if (miss || waited >= Math.floor(limit / 2)) this.#report("doubtful");
   }

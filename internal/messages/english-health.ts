@@ -9,7 +9,7 @@ export const ENGLISH_HEALTH = {
     "{detail} is not an address of the node, and a check asks no other machine",
   "miss.bad-program":
     "{detail} is missing or cannot be run, or another user than root may change it",
-  "miss.bad-setting": "the value of health-check is not understood",
+  "miss.bad-setting": "the value of health-check or follow-check is not understood",
   "miss.cannot-ask": "the node cannot make the check: {detail}",
   "miss.no-interface": "no interface is in the network of {detail}",
   "miss.no-carrier": "{detail} has no carrier",
@@ -17,6 +17,20 @@ export const ENGLISH_HEALTH = {
   "miss.no-gateway": "the gateway {detail} does not answer",
   "miss.no-result": "no result",
   "miss.on-nodes": "{nodes}: {why}",
+  "miss.broken-off": "the answer from port {detail} broke off",
+  "miss.not-on-address": "nothing listens on {detail}",
+  "restart.silent": "{resource} has not answered for {seconds} s; it will be restarted in {left} s",
+  "restart.failing": "{why} for {seconds} s; {resource} will be restarted in {left} s",
+  "restart.now": "{why}; {resource} is being restarted",
+  "spared.alive":
+    "{why}; a service that answers is not restarted, unless health-check-restart is set",
+  "spared.forbidden": "{why}; it will not be restarted",
+  "spared.unproven": "{why}; it will not be restarted, because this check has never passed",
+  "spared.all-fail": "{why}; it will not be restarted while all instances fail",
+  "spared.followed":
+    "{why}; the fault came with the address, so the load is the likely cause, and the address stays",
+  "service-killed":
+    "{resource} on {node} was killed, because it had not stopped after {seconds} s, and a stop that times out gets the node fenced",
   "health-check-failed": "The health check failed: {why}",
   "service-check-failed": "{resource} failed its health check on {node}: {why}",
   "service-check-passed": "{resource} passed its health check on {node} again",
@@ -35,16 +49,26 @@ export const ENGLISH_HEALTH = {
   "explain.tries-again": "The cluster tries to start it again within {seconds} seconds.",
   "health-check-fails.text": "{subject} runs, but fails its health check",
   "health-check-fails.next":
-    "Check the service, what it depends on, and the value of health-check. As long as no node does better, the cluster leaves it running.",
+    "Check the service, what it depends on, and the value of health-check.",
   "health-check-fails-on.text": "An instance of {subject} fails its health check",
   "health-check-fails-on.next": "Check the service on that node, and what it depends on.",
+  "followed-check-fails-on.text": "A node fails the check that {subject} follows",
+  "followed-check-fails-on.next":
+    "Check the service on that node. The cluster does not restart it.",
+  "followed-check-declines.text": "The check that {subject} follows keeps it off some nodes",
+  "followed-check-declines.next":
+    "This is as it should be if the check asks for a leader. Otherwise, check the service on those nodes.",
+  "not-on-address.text": "{subject} answers on localhost, but not on its floating address",
+  "not-on-address.next":
+    "Let the service listen on that address. If this port is not meant for clients, write 127.0.0.1 in the check's URL.",
   "health-check-pending.text": "{subject} has started, but has not passed its health check yet",
   "health-check-pending.next":
     "It has its start timeout for that. If it is ready, correct the value of health-check.",
   "check-unusable.text": "The check of {subject} cannot be made, so its faults go unnoticed",
   "check-unusable.next": "Correct the check; see 'muster help health-checks'.",
   "check-not-run.text": "Not every node makes the check of {subject}",
-  "check-not-run.next": "Only cluster nodes with muster 0.5.0 or later make these checks.",
+  "check-not-run.next":
+    "Only cluster nodes with muster 0.5.0 or later make these checks, and follow-check needs 0.6.0.",
   "network-lost.text": "{subject} is on a node that has lost its network",
   "network-lost.next":
     "Check the cables, the switch and the gateway. The address moves as soon as a node that may run it has the network.",

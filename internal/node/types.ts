@@ -126,6 +126,8 @@ export type NodeEffect =
     }
   /** Begin to repeat a check, change it, or with null end it. */
   | { type: "health-watch"; id: number; watch: Watch | null }
+  /** Put these on disk, for the option `passedChecks` of the next engine. Nothing waits for it. */
+  | { type: "store-passed-checks"; checks: string[] }
   /** Repeat `muster check` in a process of its own, if that is due. Nothing waits for it. */
   | { type: "refresh-check" }
   /** Keep the result of a check that ended `agoMs` ago, where the commands read it. */
@@ -175,6 +177,8 @@ export interface NodeOptions {
   lastEngineLeftServices: boolean;
   /** What that engine has noted; empty without one. */
   journal: ReadonlyMap<string, unknown>;
+  /** The health checks that have passed on some node. */
+  passedChecks?: string[];
   dcVersion: string;
   /** Null when this machine has none that is used. */
   watchdog: WatchdogOptions | null;

@@ -21,7 +21,7 @@ export const CORRECTIONS = {
     "simulated/operations/stray-copies",
   ],
   avoidedNodes: [
-    "With `health-check`, `follow-network` or `move-after-failures`, a resource leaves a bad node only if every service still has a node afterwards.",
+    "With `health-check`, `follow-check`, `follow-network` or `move-after-failures`, a resource leaves a bad node only if every service still has a node afterwards.",
     "It ignores these meta attributes.",
     "simulated/operations/health",
   ],

@@ -3,7 +3,7 @@ import { shell } from "../base/mod.ts";
 import type { CheckKind } from "../cib/mod.ts";
 import { missMessage } from "../events/mod.ts";
 import type { CheckReport } from "../forecast/mod.ts";
-import { clauses, nameList, say } from "../messages/mod.ts";
+import { clauses, type Message, nameList, say } from "../messages/mod.ts";
 import { finding } from "./finding.ts";
 import type { Finding, ResourceState } from "./model.ts";
 import type { FindingKind } from "./sentences.ts";
@@ -28,7 +28,7 @@ export function failsItsChecks(resource: Checked): boolean {
 }
 
 export function* ofChecks(resource: ResourceState): Generator<Finding> {
-  const { id, checks = [], managed, disabled } = resource;
+  const { id, checks = [], instances, managed, disabled } = resource;
   if (disabled || checks.length === 0) return;
   const where = (kind: CheckKind, state: CheckReport["state"]): CheckReport[] =>
     checks.filter((each) => each.check === kind && each.state === state);
@@ -38,12 +38,28 @@ export function* ofChecks(resource: ResourceState): Generator<Finding> {
     id,
     where("network", "failing"),
   );
-  const failing = about(
-    isDown("service") ? "health-check-fails" : "health-check-fails-on",
-    id,
-    where("service", "failing"),
+  const failing = where("service", "failing");
+  const isIdle = ({ node }: CheckReport): boolean => !instances.some((each) => each.node === node);
+  // An address may follow the leader, and then the other nodes are right to say no.
+  const declining = failing.filter(
+    (each) => isIdle(each) && ["status", "exit"].includes(each.miss?.code ?? ""),
   );
-  for (const each of failing) yield { ...each, fix: shell`muster logs ${id}` };
+  const broken = failing.filter((each) => !declining.includes(each));
+  if (failing.some(isIdle) && !isDown("service")) {
+    yield* about("followed-check-fails-on", id, broken);
+    yield* about("followed-check-declines", id, declining);
+  } else
+    for (const each of about(
+      isDown("service") ? "health-check-fails" : "health-check-fails-on",
+      id,
+      failing,
+    ))
+      yield { ...each, fix: shell`muster logs ${id}` };
+  yield* about(
+    "not-on-address",
+    id,
+    where("service", "passing").filter(({ miss }) => miss),
+  );
   // A service that is just coming up has not missed anything yet.
   if (isHeldBy(resource, "service", "starting"))
     yield* about(
@@ -66,12 +82,24 @@ export function* ofChecks(resource: ResourceState): Generator<Finding> {
   );
 }
 
+/** The miss, and what the cluster will do about it. */
+function whyOf(resource: string, { miss, spared, restart }: CheckReport): Message {
+  const why = missMessage(miss);
+  if (spared !== undefined) return say(`spared.${spared}`, { why });
+  if (restart === undefined) return why;
+  if (restart.inS === 0) return say("restart.now", { why, resource });
+  const values = { resource, seconds: restart.missedForS, left: restart.inS };
+  return miss?.code === "silent"
+    ? say("restart.silent", values)
+    : say("restart.failing", { ...values, why });
+}
+
 function about(kind: FindingKind, id: string, reports: CheckReport[]): Finding[] {
-  const reasons = [...Map.groupBy(reports, ({ miss }) => JSON.stringify(miss)).values()].map(
+  const reasons = [...Map.groupBy(reports, (each) => JSON.stringify(whyOf(id, each))).values()].map(
     (same) =>
       say("miss.on-nodes", {
         nodes: nameList(same.map(({ node }) => node)),
-        why: missMessage(same[0]!.miss),
+        why: whyOf(id, same[0]!),
       }),
   );
   const detail = clauses(reasons);

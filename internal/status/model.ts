@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { MISSES } from "../events/mod.ts";
 import { HINDRANCES } from "../forecast/mod.ts";
-import { STATES } from "../health/mod.ts";
+import { SPARED, STATES } from "../health/mod.ts";
 import type { Message } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { DiskStatus } from "../sbd/mod.ts";
@@ -167,10 +167,17 @@ export const ResourceState = z
           node: z.string(),
           state: z.enum(STATES),
           miss: z.object({ code: z.enum(MISSES), detail: z.string() }).optional(),
+          spared: z.enum(SPARED).optional().describe("Why a service that fails is not restarted"),
+          restart: z
+            .object({ missedForS: z.number(), inS: z.number() })
+            .optional()
+            .describe("When it will be restarted, unless it recovers"),
         }),
       )
       .optional()
-      .describe("Each node's result of `health-check` (service) and of `follow-network` (network)"),
+      .describe(
+        "Each node's result of `health-check` or `follow-check` (service) and of `follow-network` (network)",
+      ),
     address: z
       .object({ ip: z.string(), prefixLength: z.number(), followsNetwork: z.boolean() })
       .optional()

@@ -11,7 +11,7 @@ import type { EventKind, TimelineEvent } from "./types.ts";
 /** The heading of each event. Other kinds are listed only if they are warnings. */
 const TOPICS: [EventKind, ClusterEvent["kind"][]][] = [
   ["log", ["transition-calculated", "action-initiated", "transition-ended"]],
-  ["failure", ["check-changed"]],
+  ["failure", ["check-changed", "service-killed"]],
   ["change", ["attribute-changed", "ticket-changed", "file-changed"]],
   [
     "fencing",

@@ -111,6 +111,15 @@ export const CHINESE_EDITING = {
   "The monitor runs at once when a process of the service ends": "服务的进程结束时立即运行监控",
   "This fence device is asked whether a silent node has power":
     "向此隔离设备询问无响应的节点是否通电",
+  "The time between two checks": "两次检查之间的间隔",
+  "Restart a service whose check has failed for this long, or never; by default, after a minute without any answer":
+    "检查持续失败这么长时间后重启服务，never 表示从不重启；默认在一分钟没有任何应答后重启",
+  "HTTP statuses that pass besides those below 400, such as 401,403":
+    "除 400 以下之外也算通过的 HTTP 状态码，例如 401,403",
+  "The Host header of the check's requests, in place of the host in its URL":
+    "检查请求的 Host 头，用来代替 URL 中的主机名",
+  "A URL or a program that every node checks; the address goes to a node where it passes":
+    "每个节点都检查的 URL 或程序；地址迁往检查通过的节点",
   "A failure expires after this time": "经过这段时间后清除失败记录",
   "If not all resources can run, those with a higher priority go first":
     "无法全部运行时，优先级高的资源先运行",

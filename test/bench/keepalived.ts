@@ -17,7 +17,8 @@ import {
 } from "../lab/web-service/site.ts";
 import { median } from "./median.ts";
 
-const PATIENCE_S = 25;
+/** By default, a single copy that hangs is restarted after a minute. */
+const PATIENCE_S = 75;
 
 interface Fault {
   /** The highest ratio that is aimed at. */
@@ -93,16 +94,24 @@ const BREAKABLE = `sed -i '/bind/a\\
   http-request set-var(proc.sick) bool(0) if { path /mend }\\
   http-request return status 503 if { var(proc.sick) -m bool }' /etc/haproxy/haproxy.cfg`;
 
-const STACKS: Record<string, { title: string; begin(): void; only?: string }> = {
+const STACKS: Record<string, { title: string; begin(): void; only?: string[] }> = {
   haproxy: { title: "haproxy on all nodes", begin: () => example(`haproxy ${CHECK}`) },
   service: { title: "haproxy on one node", begin: () => example(`service unit=haproxy ${CHECK}`) },
+  quick: {
+    title: "haproxy on one node with health-check-restart=3s",
+    begin() {
+      example(`service unit=haproxy ${CHECK}`);
+      must("node1", "pcs resource meta haproxy health-check-restart=3s");
+    },
+    only: ["hung", "answers-503"],
+  },
   fast: {
     title: "haproxy with failover=fast",
     begin() {
       example(`haproxy ${CHECK} failover=fast`);
       must("node1", "pcs cluster config update totem token=1000 token_coefficient=0");
     },
-    only: "frozen",
+    only: ["frozen"],
   },
 };
 
@@ -142,6 +151,7 @@ async function outage(
       ),
     );
     fault.repair?.(node, isOurs);
+    if (outages.includes(Infinity)) break;
   }
   console.error(
     `${isOurs ? "muster" : "keepalived"}, ${name}: ${outages.map((each) => each.toFixed(2)).join(" ")}`,
@@ -170,7 +180,7 @@ export async function besideKeepalived(): Promise<
     const rows = [];
     for (const [, { title, begin, only }] of chosen(STACKS, "STACKS")) {
       begin();
-      for (const fault of faults.filter(([name]) => name === (only ?? name))) {
+      for (const fault of faults.filter(([name]) => only?.includes(name) ?? true)) {
         const [name, { aim }] = fault;
         rows.push({
           title: `${title}, ${name}, beside keepalived`,

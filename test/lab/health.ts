@@ -12,13 +12,14 @@ import {
   example,
   holder,
   init,
+  NET,
   NODES,
   nowS,
   rootWithKeepalived,
   VIP,
 } from "./web-service/site.ts";
 
-const SHOP = "10.77.0.101";
+const SHOP = `${NET}.0.101`;
 const SLACK_S = 4;
 
 const proxyTo = (port: number): string => `defaults
@@ -150,17 +151,19 @@ async function idleCost(): Promise<number> {
 
 await runChecks({ nodes: 3, bare: true, root: rootWithKeepalived, prepare }, [
   withClients("ignores-its-stop", async () => {
+    must("node1", "pcs resource update shop op stop timeout=20s");
     must(holder(SHOP), "touch /run/hangs; systemctl kill -s STOP shop");
+    await Bun.sleep(20_000);
+    const { out } = on("node1", "muster status");
+    ensure(/shop has not answered for \d+ s; it will be restarted in \d+ s/.test(out), out);
     await until(
-      "it is restarted",
-      () => on("node1", "pcs resource failcount show shop").out.includes(": 1"),
-      20,
-      1_000,
+      "the timeline tells of the kill",
+      () => /shop on \S+ was killed/.test(on("node1", "muster incident timeline").out),
+      90,
+      5_000,
     );
-    await Bun.sleep(5_000);
-    must("node1", "timeout 5 crm_resource --wait");
-    // Half a check's interval, its timeout, and the same again until the kill.
-    return 5.5;
+    // Half a check's interval, the minute without an answer, and the stop until its last five seconds.
+    return 75.5;
   }),
   withClients("wrong-url", async () => {
     const ask = (path: string): string =>
@@ -203,10 +206,10 @@ await runChecks({ nodes: 3, bare: true, root: rootWithKeepalived, prepare }, [
       "ip address add fd77::$(hostname | tr -d a-z)/64 dev eth1 nodad; ip -6 route add default via fd77::fe",
     );
   }),
-  ofNetwork("stacked-interface", "10.77.2.100", () => {
-    net("ip address add 10.77.2.254/24 dev br1");
+  ofNetwork("stacked-interface", `${NET}.2.100`, () => {
+    net(`ip address add ${NET}.2.254/24 dev br1`);
     everywhere(
-      "sysctl -q net.ipv4.conf.all.arp_ignore=1; ip link add upper link eth1 up type macvlan && ip address add 10.77.2.$(hostname | tr -d a-z)/24 dev upper",
+      `sysctl -q net.ipv4.conf.all.arp_ignore=1; ip link add upper link eth1 up type macvlan && ip address add ${NET}.2.$(hostname | tr -d a-z)/24 dev upper`,
     );
   }),
   withClients("slow-start", async () => {
@@ -233,6 +236,45 @@ await runChecks({ nodes: 3, bare: true, root: rootWithKeepalived, prepare }, [
     await Bun.sleep(600_000);
     return 0;
   }),
+  {
+    name: "power-cut",
+    spoils: true,
+    async run() {
+      must("node1", "pcs resource update shop op start timeout=20s meta health-check-restart=3s");
+      // After the boot, only the file can tell that this check has ever passed.
+      everywhere("sync");
+      for (const node of NODES) lab("kill", node);
+      for (const node of NODES) lab("boot", node);
+      await until(
+        "shop is restarted, as its back end has not come up",
+        () => on("node1", "pcs resource failcount show shop").out.includes(": 1"),
+        120,
+        2_000,
+      );
+    },
+  },
+  {
+    name: "follow-check",
+    spoils: true,
+    async run() {
+      const [address, program] = [`${NET}.0.102`, "/etc/muster/health-checks/leader"];
+      install(NODES, program, "#!/bin/sh\ntest -e /run/leader\n");
+      everywhere(`chmod 755 ${program}`);
+      must(
+        "node1",
+        `pcs resource create leader IPaddr2 ip=${address} meta follow-check=${program}`,
+      );
+      for (const node of ["node3", "node1", "node2", "node1"]) {
+        everywhere("rm -f /run/leader");
+        must(node, "touch /run/leader");
+        await until(`the address is on ${node}`, () => holder(address) === node, 20, 500);
+      }
+      everywhere("rm -f /run/leader");
+      await Bun.sleep(20_000);
+      ensure(holder(address) === "node1", "the address has moved, although no node passes");
+      ensureFinding("health-check-fails:leader", 2);
+    },
+  },
   {
     name: "cost",
     spoils: true,

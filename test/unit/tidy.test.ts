@@ -68,7 +68,7 @@ const allowed: Record<string, string[]> = {
   wire: base,
   totem: [...base, "ports", "wire"],
   quorum: [...base, "wire"],
-  scheduler: cib,
+  scheduler: [...cib, "health"],
   controller: cib,
   executor: [...cib, "ports"],
   health: [...cib, "ports"],

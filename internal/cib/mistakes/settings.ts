@@ -1,6 +1,6 @@
 import { nearest, parseBoolean, parseScore, readableInterval } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { parseCheckTarget } from "../health-settings.ts";
+import { isHostName, parseCheckTarget, parseStatuses } from "../health-settings.ts";
 import { parseIntervalMs } from "../interval.ts";
 import {
   CLUSTER_OPTIONS,
@@ -124,6 +124,14 @@ export function numberMistake(holder: string, name: string, value: string): stri
 
 function valueMistake({ type, values }: Setting, value: string): string | null {
   if (type === "duration" || type === "timeout") return timeMistake(value);
+  if (type === "duration-or-never" && value !== "never")
+    return parseIntervalMs(value)
+      ? timeMistake(value)
+      : "is not understood; write a time such as 10s, or never";
+  if (type === "statuses" && parseStatuses(value) === null)
+    return "is not understood; write HTTP statuses such as 401,403";
+  if (type === "host" && !isHostName(value))
+    return "is not understood; write a name such as www.example.com";
   const target = type === "check" ? parseCheckTarget(value) : null;
   if (target?.ok === false) return target.error;
   if (type === "switch" && parseBoolean(value) === null)

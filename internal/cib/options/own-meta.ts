@@ -17,6 +17,33 @@ export const OWN_META = [
     short: "The check fails when no good answer has come for this long",
   },
   {
+    name: "health-check-interval",
+    type: "duration",
+    default: "1s",
+    short: "The time between two checks",
+  },
+  {
+    name: "health-check-restart",
+    type: "duration-or-never",
+    short:
+      "Restart a service whose check has failed for this long, or never; by default, after a minute without any answer",
+  },
+  {
+    name: "health-check-status",
+    type: "statuses",
+    short: "HTTP statuses that pass besides those below 400, such as 401,403",
+  },
+  {
+    name: "health-check-host",
+    type: "host",
+    short: "The Host header of the check's requests, in place of the host in its URL",
+  },
+  {
+    name: "follow-check",
+    type: "check",
+    short: "A URL or a program that every node checks; the address goes to a node where it passes",
+  },
+  {
     name: "follow-network",
     type: "switch",
     default: "false",

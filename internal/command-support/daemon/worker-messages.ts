@@ -25,5 +25,6 @@ export type AgentNews =
 export type DiskJob =
   | { type: "log"; path: string; bytes: Uint8Array; mode: number; largestBytes?: number }
   | { type: "cib"; folder: string; cib: CibText }
+  | { type: "file"; path: string; text: string }
   | { type: "probe"; folder: string }
   | { type: "input"; input: SchedulerInput };

@@ -2,7 +2,7 @@
 import { printable, shell } from "../../base/mod.ts";
 import { primitivesNamed } from "../../forecast/mod.ts";
 import { unpackStatus, type WorkingSet } from "../../scheduler/mod.ts";
-import { failuresOf, type Operation } from "../../status/mod.ts";
+import { failuresOf, type Operation, type ServiceOutput } from "../../status/mod.ts";
 import { now, readCib } from "../cluster/mod.ts";
 import { engineName } from "../incident/mod.ts";
 import { askOutput, isAdministrator, lineText } from "./ask.ts";
@@ -28,12 +28,23 @@ export async function lastLines(failures: readonly Failure[]): Promise<string> {
       ...firstOfEach(({ resource, node }) => `${resource} ${node}`),
     ]),
   ];
-  const paragraphs = await Promise.all(
-    all
-      .slice(0, MOST_FAILURES)
-      .map((failure) =>
-        paragraph(failure, self, working?.nodesByName.get(failure.node)?.online !== false),
-      ),
+  const told = await Promise.all(
+    all.slice(0, MOST_FAILURES).map(async (failure) => {
+      const isOnline = working?.nodesByName.get(failure.node)?.online !== false;
+      return { failure, output: await outputBefore(failure, self, isOnline) };
+    }),
+  );
+  // A service that fails for the same reason on every node prints the same, but for times, ids and the node's name.
+  const same = Map.groupBy(told, ({ failure: { resource, node }, output: { lines, problems } }) => {
+    const texts = lines.map(({ text }) => text.replaceAll(node, "").replace(/\d+/g, ""));
+    return JSON.stringify([resource, [...new Set(texts)].sort(), problems]);
+  });
+  const paragraphs = [...same.values()].map((each) =>
+    paragraph(
+      each[0]!.failure,
+      each[0]!.output,
+      each.slice(1).map(({ failure }) => failure.node),
+    ),
   );
   const next = all[MOST_FAILURES];
   if (next !== undefined)
@@ -57,21 +68,29 @@ async function readState(): Promise<WorkingSet | null> {
   return cib.ok ? unpackStatus(cib.value, now()) : null;
 }
 
-async function paragraph(
-  { resource, node, action, at, durationMs }: Failure,
+async function outputBefore(
+  { resource, node, at, durationMs }: Failure,
   self: string | null,
   isOnline: boolean,
-): Promise<string[]> {
+): Promise<ServiceOutput> {
   const period = { fromMs: Math.max(0, at - BEFORE_MS), toMs: at + durationMs, untilFailure: true };
   // A report during an outage must not wait for the lost node.
-  const { lines, problems } = isOnline
-    ? await askOutput({ resource, node, count: MOST_LINES, ...period }, self)
+  return isOnline
+    ? askOutput({ resource, node, count: MOST_LINES, ...period }, self)
     : { lines: [], problems: ["the node is offline"] };
+}
+
+function paragraph(
+  { resource, node, action }: Failure,
+  { lines, problems }: ServiceOutput,
+  alsoOn: string[],
+): string[] {
   if (lines.length + problems.length === 0) return [];
   return [
     "",
     `Last lines of ${resource} on ${node}, where its ${action} failed ('${shell`muster logs ${resource}`}' shows more):`,
     ...lines.map(({ atMs, text }) => `  ${lineText(atMs, text)}`),
     ...problems.map((problem) => `  Cannot be read: ${problem}`),
+    ...(alsoOn.length > 0 ? [`  It is the same on ${alsoOn.join(" and ")}.`] : []),
   ];
 }

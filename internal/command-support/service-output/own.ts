@@ -1,6 +1,7 @@
 /** This node's answer. It goes by its own CIB: the asker names no unit and no file. */
 import { resolve } from "node:path";
 import { Limits, printable, withoutInstance } from "../../base/mod.ts";
+import { healthCheckOf } from "../../cib/mod.ts";
 import type { StoredEvent } from "../../events/mod.ts";
 import { unitName } from "../../executor/mod.ts";
 import { primitivesNamed } from "../../forecast/mod.ts";
@@ -18,6 +19,7 @@ import { anyCib } from "../check/mod.ts";
 import { callersReadAccess, now } from "../cluster/mod.ts";
 import { collectPart } from "../incident/mod.ts";
 import { journalLines } from "./journal.ts";
+import { isOwnRequest } from "./own-requests.ts";
 import { programLines } from "./program.ts";
 
 const LOG_BYTES = 1024 * 1024;
@@ -49,8 +51,14 @@ export async function ownOutput(request: OutputRequest): Promise<ServiceOutput> 
     try {
       for (const name of hidden)
         parameters.set(name, readSecret(withoutInstance(resource), name).toString());
+      // Before a failure, the check's own requests would displace what the service had to say.
+      const check = request.untilFailure ? healthCheckOf(primitive.xml) : null;
+      const period = { fromMs, toMs, count: check?.ok ? Limits.outputLines : count };
+      const printed = await serviceLines(primitive, parameters, period);
       found.unshift(
-        ...(await serviceLines(primitive, parameters, { fromMs, toMs, count })).slice(-count),
+        ...printed
+          .filter(({ text }) => !(check?.ok && isOwnRequest(text, check.value.target)))
+          .slice(-count),
       );
     } catch (error) {
       problems.push(`${resource}: ${(error as Error).message}`);

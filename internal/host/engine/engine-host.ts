@@ -72,6 +72,7 @@ export interface EngineOptions {
   probeDisk?: () => Promise<void>;
   refreshCheck?: () => void;
   storeCheck?: (result: string, agoMs: number) => void;
+  storePassedChecks?: (checks: string[]) => Promise<void>;
   marker: RunMarker;
   journal: EngineJournal;
   /** Called once, when the tools are listened to. */
@@ -287,6 +288,11 @@ export class EngineHost {
         return;
       case "health-watch":
         this.#watchHealth?.(effect.id, effect.watch);
+        return;
+      case "store-passed-checks":
+        this.#options
+          .storePassedChecks?.(effect.checks)
+          .catch(({ message }: Error) => this.#options.log.write("warning", message));
         return;
       case "refresh-check":
         this.#options.refreshCheck?.();

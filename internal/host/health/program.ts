@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
-import type { Sample, Watch } from "../../health/mod.ts";
+import { longestWaitMs, type Sample, type Watch } from "../../health/mod.ts";
 import type { Cancel } from "../../ports/mod.ts";
 import { baseEnvironment } from "../agents/agent-environment.ts";
 import { spawn } from "../agents/spawn.ts";
@@ -11,9 +11,10 @@ const NOT_RUN = [126, 127];
 
 /** Exit code 0 is a pass. What the program prints is dropped, as it may hold secrets. */
 export function runProgram(
-  { target, resource, timeoutMs }: Extract<Watch, { kind: "service" }>,
+  watch: Extract<Watch, { kind: "service" }>,
   done: (sample: Sample) => void,
 ): Cancel {
+  const { target, resource } = watch;
   const path = underRoot(target.path);
   const unusable: Sample = { miss: { code: "bad-program", detail: target.path } };
   if (![path, dirname(path)].every(isOursAlone)) {
@@ -24,7 +25,7 @@ export function runProgram(
   const env = Object.fromEntries(inherited);
   // The sampler ends it in time, by a clock that stands still with the machine.
   return spawn.run(
-    { argv: [path, resource], env, timeoutMs: 10 * timeoutMs },
+    { argv: [path, resource], env, timeoutMs: 10 * longestWaitMs(watch) },
     ({ outcome, code }) => {
       if (outcome !== "exited" || NOT_RUN.includes(code)) done(unusable);
       else done(code === 0 ? {} : { miss: { code: "exit", detail: String(code) } });

@@ -2,17 +2,17 @@
 
 import { isIP, isIPv6 } from "node:net";
 import type { Socket } from "bun";
-import type { CheckTarget } from "../../cib/mod.ts";
+import { CHECK_USER_AGENT, type CheckTarget } from "../../cib/mod.ts";
 import type { Miss } from "../../events/mod.ts";
 import type { Sample } from "../../health/mod.ts";
 import type { Cancel } from "../../ports/mod.ts";
 import { hasAddress } from "../sockets/own-addresses.ts";
+import { MOST_BYTES, readAnswer } from "./answer.ts";
 
-type Target = Exclude<CheckTarget, { type: "program" }>;
+export type Target = Exclude<CheckTarget, { type: "program" }>;
 
-const MOST_HEAD_BYTES = 8_192;
-/** The rest of an answer is read within these limits, because servers log a connection that is reset. */
-const REST = { mostBytes: 65_536, mostSeconds: 4 };
+/** An answer that pauses for this long has broken off. */
+const PAUSE_SECONDS = 4;
 /** This machine lacks something, which says nothing about the service. */
 const OWN_ERRORS = ["EMFILE", "ENFILE", "ENOMEM", "ENOBUFS", "EACCES", "EPERM"];
 
@@ -30,8 +30,7 @@ export function request(target: Target, done: (sample: Sample) => void): Cancel 
   const miss = (code: Miss["code"], detail: string): void => done({ miss: { code, detail } });
   let connected: Socket | null = null;
   let isCancelled = false;
-  let head = "";
-  let bytes = 0;
+  let text = "";
   const socket = {
     open(opened: Socket): void {
       connected = opened;
@@ -46,27 +45,26 @@ export function request(target: Target, done: (sample: Sample) => void): Cancel 
       opened.write(requestText(target));
     },
     data(opened: Socket, data: Buffer): void {
-      const isNew = statusOf(head) === null;
-      if (isNew) head += data.toString("latin1", 0, MOST_HEAD_BYTES);
-      bytes += data.length;
-      const status = statusOf(head);
-      if (isNew && status !== null) {
-        if (status < 400) done({});
-        else miss("status", String(status));
-        opened.timeout(REST.mostSeconds);
-      }
-      if (bytes > (status === null ? MOST_HEAD_BYTES : REST.mostBytes)) opened.terminate();
+      if (text.length < MOST_BYTES) text += data.toString("latin1", 0, MOST_BYTES);
+      const answer = readAnswer(text);
+      if (answer && answer.status >= 400 && !target.statuses?.includes(answer.status))
+        miss("status", String(answer.status));
+      else if (answer?.isWhole) done({});
+      // The rest is read, because servers log a connection that is reset.
+      if (text.length >= MOST_BYTES) opened.terminate();
+      else opened.timeout(PAUSE_SECONDS);
     },
     timeout: (opened: Socket): void => opened.terminate(),
     close(): void {
-      if (connected !== null) miss("no-http", String(port));
+      if (connected !== null) miss(readAnswer(text) ? "broken-off" : "no-http", String(port));
     },
     error: (): void => undefined,
   };
+  const serverName = target.hostHeader?.split(":")[0] ?? host;
   // The certificate is for the clients' name of the service, and the connection never leaves this machine.
   const tls = type === "https" && {
     rejectUnauthorized: false,
-    ...(isIP(host) === 0 && { serverName: host }),
+    ...(isIP(serverName) === 0 && { serverName }),
   };
   const connect = (): void => {
     Bun.connect({ hostname: addresses.shift()!, port, tls, socket }).catch(
@@ -85,14 +83,8 @@ export function request(target: Target, done: (sample: Sample) => void): Cancel 
   };
 }
 
-function requestText({ type, host, port, path }: Target): string {
+function requestText({ type, host, port, path, hostHeader }: Target): string {
   const name = isIPv6(host) ? `[${host}]` : host;
   const authority = port === (type === "http" ? 80 : 443) ? name : `${name}:${port}`;
-  return `GET ${path} HTTP/1.1\r\nHost: ${authority}\r\nUser-Agent: muster-health-check\r\nAccept: */*\r\nConnection: close\r\n\r\n`;
-}
-
-/** Interim answers, such as 103, are passed over. */
-function statusOf(head: string): number | null {
-  const status = /(?:^|\n\r?\n)HTTP\/1\.\d ([2-9]\d\d)/.exec(head)?.[1];
-  return status === undefined ? null : Number(status);
+  return `GET ${path} HTTP/1.1\r\nHost: ${hostHeader ?? authority}\r\nUser-Agent: ${CHECK_USER_AGENT}\r\nAccept: */*\r\nConnection: close\r\n\r\n`;
 }

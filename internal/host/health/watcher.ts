@@ -1,4 +1,5 @@
 import { type Attempt, type Report, Sampler, TICK_MS, type Watch } from "../../health/mod.ts";
+import { Listeners } from "./listeners.ts";
 import { Networks } from "./networks.ts";
 import { runProgram } from "./program.ts";
 import { request } from "./request.ts";
@@ -9,6 +10,7 @@ export class HealthWatcher {
   readonly #watches = new Map<number, Watch>();
   readonly #samplers = new Map<number, Sampler>();
   readonly #networks = new Networks();
+  readonly #listeners = new Listeners();
   #timer: Timer | undefined;
 
   constructor(tell: (id: number, report: Report) => void) {
@@ -38,6 +40,7 @@ export class HealthWatcher {
   }
 
   #tick(): void {
+    this.#listeners.tick();
     this.#networks.tick();
     for (const sampler of this.#samplers.values()) sampler.tick();
     if (this.#samplers.size > 0) return;
@@ -52,7 +55,12 @@ export class HealthWatcher {
       try {
         if (watch.kind === "network") done(this.#networks.look(watch));
         else if (watch.target.type === "program") return runProgram(watch, done);
-        else return request(watch.target, done);
+        else {
+          const { target, addresses } = watch;
+          return request(target, ({ miss }) =>
+            done({ miss: miss ?? this.#listeners.miss(target, addresses) }),
+          );
+        }
       } catch (error) {
         done({
           miss: { code: "cannot-ask", detail: (error as NodeJS.ErrnoException).code ?? "error" },

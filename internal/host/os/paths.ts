@@ -27,6 +27,8 @@ export const Paths = {
   eventFolder: "/var/lib/pacemaker/events",
   /** Exists while `muster rolling` has taken this node out of the cluster. */
   rollingTurn: "/var/lib/pacemaker/rolling-turn",
+  /** The health checks that have passed on some node, one in each line. */
+  passedChecks: "/var/lib/pacemaker/passed-checks",
   pcsdFolder: "/var/lib/pcsd",
   ocfRoot: "/usr/lib/ocf",
   lsbFolder: "/etc/init.d",

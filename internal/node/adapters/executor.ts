@@ -65,8 +65,11 @@ export class ExecutorAdapter {
     this.apply(this.local.probeDeleted((id) => this.deleted.has(id), letGo, kept));
   }
 
-  isMonitored(resource: string): boolean {
-    return this.#executor.recurring().some((each) => each.resource === resource);
+  isMonitored(
+    resource: string,
+    counts: (monitor: OperationRequest) => boolean = () => true,
+  ): boolean {
+    return this.#executor.recurring().some((each) => each.resource === resource && counts(each));
   }
 
   /** The operations that are running or waiting for their turn. */

@@ -1,21 +1,23 @@
 import type { AttributeRequest } from "../../attributes/mod.ts";
 import { Ocf, withoutInstance } from "../../base/mod.ts";
 import {
+  AVOID_MARK,
+  addressOf,
   avoidAttribute,
-  type CheckKind,
+  companionsOf,
   followedAddressOf,
   healthCheckOf,
-  parseAvoidMark,
   parseCheckAttribute,
-  printAvoidMark,
   reportAttribute,
 } from "../../cib/mod.ts";
 import { missMessage } from "../../events/mod.ts";
 import {
   changesState,
+  killAfterMsOf,
   type OperationRequest,
   type OperationResult,
   OpStatus,
+  restartsOnFailure,
 } from "../../executor/mod.ts";
 import {
   type Circumstances,
@@ -34,6 +36,8 @@ import { isManaged } from "../watched-services.ts";
 
 const MOST_CHECKS = 500;
 const REVIEW_MS = 2_000;
+/** Before a new `follow-check` is called failing, its address gets this time to find a node that passes. */
+const FIRST_MOVE_MS = 15_000;
 
 interface Check {
   resource: string;
@@ -41,6 +45,8 @@ interface Check {
   /** Its settings as text, to notice a change. */
   settings: string;
   judge: ServiceJudge | NetworkJudge;
+  /** The ids of what runs together with the resource. */
+  companions: string[];
   /** What the host is checking, as text. Each order has a new id, so that late results of the last one are ignored. */
   order: { id: number; text: string } | null;
 }
@@ -54,11 +60,19 @@ export class HealthAdapter {
   readonly #running = new Map<string, string>();
   /** The values that are on their way round the ring. */
   readonly #sent = new Map<string, string | null>();
+  /** The resources whose monitor their check has made fail, until they pass or have stopped. */
+  readonly #failed = new Set<string>();
+  /** The checks that have passed on some node, as they are stored. */
+  #stored: string[] | undefined;
   #orders = 0;
   #dueMs = Infinity;
 
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  get #proven(): string[] {
+    return this.#stored ?? this.#parts.options.passedChecks ?? [];
   }
 
   /** Is also called whenever members have joined. */
@@ -97,17 +111,16 @@ export class HealthAdapter {
   #checkOf(primitive: Element, watch: Watch, before: Check | undefined): Check {
     const resource = primitive.id;
     const isCloned = (primitive.ancestor("clone") ?? primitive.ancestor("master")) !== null;
-    const settings = JSON.stringify([watch, isCloned]);
-    if (before?.settings === settings) return before;
+    const companions = companionsOf(primitive).map(({ id }) => id);
+    // A new address changes nothing about what is known of the service.
+    const settings = JSON.stringify([{ ...watch, addresses: [] }, isCloned]);
+    if (before?.settings === settings) return Object.assign(before, { watch, companions });
     const self = this.#parts.options.nodeName;
-    const check = { resource, watch, settings, order: null };
+    const check = { resource, watch, settings, companions, order: null };
     if (watch.kind === "network") return { ...check, judge: new NetworkJudge(self) };
-    const judge = new ServiceJudge(
-      self,
-      isCloned,
-      before?.judge instanceof ServiceJudge ? before.judge : null,
-    );
-    if (this.#running.has(resource)) judge.started(null);
+    const judge = new ServiceJudge(self, watch, isCloned, this.#proven.includes(questionOf(watch)));
+    if (watch.isFollowed) judge.started(this.#parts.now.monotonicMs + FIRST_MOVE_MS);
+    else if (this.#running.has(resource)) judge.started();
     return { ...check, judge };
   }
 
@@ -117,18 +130,29 @@ export class HealthAdapter {
   }
 
   operationEnded(result: OperationResult): void {
-    const { request, status, rc, execTimeMs } = result;
+    const { request, status, rc } = result;
     const resource = withoutInstance(request.resource);
+    if (request.action === "stop" && this.#failed.delete(resource)) this.#recordKill(result);
     if (status !== OpStatus.DONE || ["notify", "stop", "migrate_to"].includes(request.action))
       return;
     if (rc === Ocf.notRunning) return this.#stopped(resource);
     if (!isActive(result) || (this.#running.has(resource) && !changesState(request))) return;
     this.#running.set(resource, request.resource);
-    const beganMs = this.#parts.now.monotonicMs - execTimeMs;
-    const start = changesState(request)
-      ? { beganMs, timeoutMs: execTimeMs + request.timeoutMs }
-      : null;
-    this.#withService(resource, (judge) => judge.started(start));
+    const nowMs = this.#parts.now.monotonicMs;
+    const untilMs = changesState(request) ? nowMs + request.timeoutMs : undefined;
+    this.#withService(resource, (judge) => judge.started(untilMs));
+    if (request.action !== "start") return;
+    for (const { judge, companions, resource: id, watch } of this.#checks.values()) {
+      const isAddress = id === resource ? isFollowed(watch) : companions.includes(resource);
+      if (isAddress && judge instanceof ServiceJudge) judge.addressArrived(nowMs);
+    }
+  }
+
+  #recordKill({ request, execTimeMs }: OperationResult): void {
+    const { effects, options } = this.#parts;
+    const [resource, afterMs] = [withoutInstance(request.resource), killAfterMsOf(request)];
+    if (execTimeMs >= afterMs)
+      effects.record({ kind: "service-killed", resource, node: options.nodeName, afterMs });
   }
 
   #stopped(resource: string): void {
@@ -137,7 +161,7 @@ export class HealthAdapter {
 
   #withService(resource: string, change: (judge: ServiceJudge) => void): void {
     const check = this.#checks.get(reportAttribute("service", resource));
-    if (!(check?.judge instanceof ServiceJudge)) return;
+    if (!(check?.judge instanceof ServiceJudge) || isFollowed(check.watch)) return;
     change(check.judge);
     this.#order(check, null);
     this.#judge(check);
@@ -146,7 +170,7 @@ export class HealthAdapter {
   sampled(id: number, report: Report): void {
     const check = this.#checks.values().find(({ order }) => order?.id === id);
     if (check === undefined) return;
-    check.judge.sampled(report, this.#parts.now.monotonicMs);
+    check.judge.sampled(report, this.#parts.now);
     if (report.state === "passing") this.#tellExecutor(check, null);
     this.#judge(check);
   }
@@ -160,8 +184,9 @@ export class HealthAdapter {
       const check = this.#checks.get(reportAttribute(of.kind, of.resource));
       if (check !== undefined) this.#judge(check);
     } else if (task === "clear-failure") {
-      for (const { judge, resource: id } of this.#checks.values())
-        if (judge instanceof ServiceJudge && id === (resource || id)) judge.cleared(isHere);
+      for (const { judge, companions } of this.#checks.values())
+        if (judge instanceof ServiceJudge && isHere && (!resource || companions.includes(resource)))
+          judge.cleared();
       this.review();
     }
   }
@@ -174,14 +199,18 @@ export class HealthAdapter {
   #judge(check: Check): void {
     const { resource, watch, judge } = check;
     if (this.#parts.leaving.exited) return;
-    const { report, avoid, fails, dueMs } = judge.judge(this.#circumstances(watch.kind, resource));
+    const { report, avoid, fails, dueMs } = judge.judge(this.#circumstances(check));
     this.#publish(reportAttribute(watch.kind, resource), printReport(report));
-    this.#publish(avoidAttribute(watch.kind, resource), avoid && printAvoidMark(avoid));
+    this.#publish(avoidAttribute(watch.kind, resource), avoid ? AVOID_MARK : null);
+    this.#storeProof(check);
     if (fails) this.#tellExecutor(check, report);
     if (judge instanceof ServiceJudge) this.#order(check, judge.isRunning ? watch : null);
     else if (watch.kind === "network") this.#order(check, { ...watch, peers: judge.peers });
     // Nothing tells of the return of quorum, or of a maintenance that a rule ends.
-    const againMs = report.state === "failing" ? this.#parts.now.monotonicMs + REVIEW_MS : Infinity;
+    const againMs =
+      report.state === "failing" || report.spared
+        ? this.#parts.now.monotonicMs + REVIEW_MS
+        : Infinity;
     this.#reviewAt(Math.min(dueMs, againMs));
   }
 
@@ -191,17 +220,29 @@ export class HealthAdapter {
     this.#parts.effects.setTimer("node:health", Math.ceil(dueMs - this.#parts.now.monotonicMs));
   }
 
-  #circumstances(kind: CheckKind, resource: string): Circumstances {
-    const { attributes, group, leaving, membership, now, options } = this.#parts;
-    const reports = attributes.query({ name: reportAttribute(kind, resource), node: null });
-    const avoided = attributes.query({ name: avoidAttribute(kind, resource), node: null });
+  #circumstances({ watch, resource }: Check): Circumstances {
+    const { attributes, executor, group, leaving, membership, now, options } = this.#parts;
+    const reports = attributes.query({ name: reportAttribute(watch.kind, resource), node: null });
     const isActing = group.synced && !leaving.stopping && membership.quorum?.quorate === true;
     return {
-      nowMs: now.monotonicMs,
+      now,
       reports: new Map(reports.map(({ node, value }) => [node, parseReport(value ?? "")])),
-      avoided: new Map(avoided.map(({ node, value }) => [node, parseAvoidMark(value ?? "")])),
-      mayCure: isActing && isManaged(this.#parts, options.nodeName, resource),
+      mayRestart:
+        isActing &&
+        executor.isMonitored(this.#running.get(resource) ?? "", restartsOnFailure) &&
+        isManaged(this.#parts, options.nodeName, resource),
     };
+  }
+
+  /** What has been deleted or changed meanwhile is dropped from the list. */
+  #storeProof({ judge, watch }: Check): void {
+    if (!(judge instanceof ServiceJudge && judge.isProven) || watch.kind !== "service") return;
+    if (this.#proven.includes(questionOf(watch))) return;
+    const all = [...this.#checks.values()].flatMap((each) =>
+      each.watch.kind === "service" ? questionOf(each.watch) : [],
+    );
+    this.#stored = [...this.#proven.filter((each) => all.includes(each)), questionOf(watch)];
+    this.#parts.effects.emit({ type: "store-passed-checks", checks: this.#proven });
   }
 
   #publish(name: string, value: string | null): void {
@@ -224,6 +265,8 @@ export class HealthAdapter {
   #tellExecutor({ resource: id, watch }: Check, failing: Report | null): void {
     const resource = this.#running.get(id);
     if (resource === undefined || watch.kind !== "service") return;
+    if (failing === null) this.#failed.delete(id);
+    else this.#failed.add(id);
     const failure = failing && {
       reason: english(say("health-check-failed", { why: missMessage(failing.miss) })),
     };
@@ -234,6 +277,16 @@ export class HealthAdapter {
 function watchesOf(primitive: Element): Watch[] {
   const [check, address] = [healthCheckOf(primitive), followedAddressOf(primitive)];
   const watches: Watch[] = address === null ? [] : [{ kind: "network", peers: [], ...address }];
-  if (check?.ok) watches.push({ kind: "service", resource: primitive.id, ...check.value });
-  return watches;
+  if (!check?.ok) return watches;
+  const addresses = companionsOf(primitive).flatMap((each) => addressOf(each)?.ip ?? []);
+  return [...watches, { kind: "service", resource: primitive.id, addresses, ...check.value }];
+}
+
+function isFollowed(watch: Watch): boolean {
+  return watch.kind === "service" && watch.isFollowed;
+}
+
+/** That a check has passed still holds when only its times are changed. */
+function questionOf({ resource, target }: Extract<Watch, { kind: "service" }>): string {
+  return JSON.stringify([resource, target]);
 }

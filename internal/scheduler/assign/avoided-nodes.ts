@@ -3,7 +3,8 @@
  * or it has failed there too often. Each becomes a ban, unless that would leave some service without a node.
  */
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import { type AvoidMark, avoidAttribute, parseAvoidMark } from "../../cib/mod.ts";
+import { AVOID_MARK, avoidAttribute, reportAttribute } from "../../cib/mod.ts";
+import { parseReport } from "../../health/mod.ts";
 import { Role } from "../model/constants.ts";
 import type { Node } from "../model/node.ts";
 import type { Avoidance } from "../model/reason.ts";
@@ -20,6 +21,8 @@ const MOST_TRIALS = 32;
 const RETRY_S = 15;
 /** The gravest first. On a node with a few failures, the service at least runs between them. */
 const CAUSES: Avoidance["cause"][] = ["network", "start", "service", "failures"];
+
+const FOLLOWING = ["follow-network", "follow-check"];
 
 /** With one of these settings, no fail count takes the last node away from a resource. */
 function keepsTrying({ meta, isConnection }: Resource): boolean {
@@ -50,25 +53,33 @@ function runsWellOn(resource: Resource, node: Node): boolean {
   return node.active.some(({ probedId, failed }) => probedId === resource.probedId && !failed);
 }
 
-/** While the newest mark sends a service back to a node, it avoids all others. */
-function serviceMark(ws: WorkingSet, { configId }: Resource, node: Node): AvoidMark | undefined {
-  const markOf = (each: Node): AvoidMark[] => {
-    const text = each.attribute(avoidAttribute("service", configId));
-    return text === undefined ? [] : [parseAvoidMark(text)];
-  };
-  const [newest] = ws.nodes.flatMap(markOf).sort((a, b) => b.serial - a.serial);
-  if (newest?.backTo === undefined) return markOf(node)[0];
-  return newest.backTo === node.name ? undefined : newest;
+function isMarked({ configId }: Resource, node: Node): boolean {
+  return node.attribute(avoidAttribute("service", configId)) === AVOID_MARK;
+}
+
+/** What a check drives from one node must not go to another on a guess. */
+function isNoRefuge(ws: WorkingSet, resource: Resource, node: Node): boolean {
+  if (!ws.nodes.some((each) => isMarked(resource, each))) return false;
+  const { state } = parseReport(
+    node.attribute(reportAttribute("service", resource.configId)) ?? "",
+  );
+  return state !== "passing" && state !== "doubtful";
+}
+
+function runsOn(resource: Resource, node: Node): boolean {
+  return node.active.some((each) => each.top() === resource.top());
 }
 
 function* avoidancesOf(ws: WorkingSet, resource: Resource, node: Node): Generator<Avoidance> {
   const { count, lastFailure } = failCount(ws, node, resource, { effective: true }, null);
-  const isThere = node.active.some((each) => each.top() === resource.top());
-  const place = { resource: resource.id, node: node.name, count, isThere, lastFailure, serial: 0 };
+  const isThere = runsOn(resource, node);
+  const place = { resource: resource.id, node: node.name, count, isThere, lastFailure };
   if (node.attributes.has(avoidAttribute("network", resource.configId)))
     yield { ...place, cause: "network" };
-  const mark = serviceMark(ws, resource, node);
-  if (mark !== undefined) yield { ...place, cause: "service", serial: mark.serial };
+  if (isMarked(resource, node) || isNoRefuge(ws, resource, node)) {
+    const holds = leaving(resource, "service").some((each) => runsOn(each, node));
+    if (isMarked(resource, node) || !holds) yield { ...place, cause: "service", isThere: holds };
+  }
   if (!keepsTrying(resource) || resource.failureIgnored || runsWellOn(resource, node)) return;
   const limits = [
     scoreOf(ws, resource.meta.get("move-after-failures") ?? null, 0),
@@ -82,14 +93,16 @@ function* avoidancesOf(ws: WorkingSet, resource: Resource, node: Node): Generato
 function wantedAvoidances(ws: WorkingSet): Avoidance[] {
   const resources = ws.resources
     .flatMap(primitivesOf)
-    .filter((each) => each.managed && (keepsTrying(each) || each.meta.has("follow-network")));
+    .filter(
+      (each) =>
+        each.managed && (keepsTrying(each) || FOLLOWING.some((name) => each.meta.has(name))),
+    );
   const nodes = ws.nodes.filter(({ available }) => available);
   return [...new Map(resources.map((each) => [each.probedId, each])).values()]
     .flatMap((resource) => nodes.flatMap((node) => [...avoidancesOf(ws, resource, node)]))
     .sort(
       (a, b) =>
         CAUSES.indexOf(a.cause) - CAUSES.indexOf(b.cause) ||
-        b.serial - a.serial ||
         Number(a.isThere) - Number(b.isThere) ||
         a.lastFailure - b.lastFailure,
     );

@@ -18,10 +18,8 @@ export interface Avoidance {
   /** The resource's fail count there, and when it last failed. */
   count: number;
   lastFailure: number;
-  /** The resource, or a part of its group or clone, is active there. */
+  /** The resource, or a part of its group or clone, is active there. For a check: what would have to leave is. */
   isThere: boolean;
-  /** Of the move that a health check has asked for; else 0. */
-  serial: number;
 }
 
 /** Why a node's score for a resource changed: a typed value that `explain` renders. */

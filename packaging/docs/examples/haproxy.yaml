@@ -19,7 +19,7 @@ resources:
         meta:
           # Each node asks its own instance once a second. Without a check, one that hangs or answers with errors goes unnoticed.
           health-check: http://localhost/
-          # It is restarted twice on a node, and then leaves that node if another one can run it.
+          # At its third failure on a node, it leaves that node if another one can run it.
           move-after-failures: 3
           failure-timeout: 10min
         operations:

@@ -3,7 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LAB_DIR, lab, must, on, peek, until } from "../machines.ts";
 
-export const VIP = "10.77.0.100";
+export const NET = process.env["LAB_NET"] ?? "10.77";
+export const VIP = `${NET}.0.100`;
 export const NODES = ["node1", "node2", "node3"];
 export const CHECK = "check=http://localhost/";
 const ROOT = "with-keepalived";
@@ -25,7 +26,7 @@ export function rootWithKeepalived(): string {
 /** As in install.md, with two networks and a fence device. */
 export function init(): void {
   everywhere("echo hacluster:lab | chpasswd; systemctl start pcsd");
-  const nodes = NODES.map((node, at) => `${node}=10.77.0.1${at + 1},10.77.1.1${at + 1}`);
+  const nodes = NODES.map((node, at) => `${node}=${NET}.0.1${at + 1},${NET}.1.1${at + 1}`);
   must(
     "node1",
     `echo lab | muster init ${nodes.join(" ")} --yes --fence 'fence_lab pcmk_host_list=${NODES}' && pcs property set load-threshold=0%`,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "bun:test";
 import { settingMistake } from "../../../internal/cib/mistakes/settings.ts";
 import { explainResource, explanationText } from "../../../internal/explain/mod.ts";
+import { ClusterCopy } from "../../../internal/forecast/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
 import { incidentsOf } from "../../../internal/timeline/mod.ts";
 import { simulateClients } from "../../simulator/clients/run.ts";
@@ -10,6 +11,7 @@ import { Files } from "../../simulator/reports/files.ts";
 import { setProperty, standby, status } from "../clusters.ts";
 
 const UNTOUCHED = { downMs: 0, starts: 0, moves: 0 };
+const QUICK = { "health-check-restart": "3s" };
 
 function set({ cluster }: Site, values: Record<string, string>, id = "web"): void {
   const input = `<primitive id="${id}">${meta(id, values)}</primitive>`;
@@ -17,6 +19,8 @@ function set({ cluster }: Site, values: Record<string, string>, id = "web"): voi
 }
 
 const kinds = (site: Site): string[] => site.overview.findings.map(({ kind }) => kind);
+
+const detail = (site: Site): string => site.overview.findings[0]!.detail;
 
 function explained({ cluster }: Site, id: string): string {
   const { working } = schedule(cluster.machines[0]!.node!.cib, {
@@ -56,23 +60,23 @@ describe.each([false, true])("with a clone: %p", (isCloned) => {
   );
 
   test("in maintenance nothing is cured, and afterwards it is", () => {
-    const site = new Site({ isCloned });
+    const site = new Site({ isCloned, web: QUICK });
     set(site, { "is-managed": "false" });
     site.view.hung.add(site.holder);
     expect(site.watch(60_000)).toEqual({ ...UNTOUCHED, downMs: 60_000 });
     expect(status(site.cluster)).not.toContain("fail-count");
     set(site, { "is-managed": "true" });
-    expect(site.watch(60_000).downMs).toBeLessThan(3_000);
+    expect(site.watch(60_000).downMs).toBeLessThan(6_000);
     setProperty(site.cluster, "maintenance-mode", "true");
     site.view.unplugged.add(site.holder);
     expect(site.watch(60_000)).toEqual({ ...UNTOUCHED, downMs: 60_000 });
   });
 
   test("a service that hangs again and again is recovered each time", () => {
-    const site = new Site({ isCloned });
+    const site = new Site({ isCloned, web: QUICK });
     for (let round = 0; round < 12; round++) {
       site.view.hung.add(site.holder);
-      expect(site.watch(30_000).downMs).toBeLessThan(5_000);
+      expect(site.watch(70_000).downMs).toBeLessThan(5_000);
     }
   });
 
@@ -112,26 +116,164 @@ test("a service that crashes is restarted twice and then moved, and the last nod
   expect(explained(site, "web")).toContain("where 'web' has the fail count 3");
 });
 
-test("a service that a restart does not cure moves within seconds", () => {
+test("a hung service is restarted after a minute, and the status counts down", () => {
   const site = new Site();
-  site.view.broken.add(site.holder);
-  const { starts, moves, downMs } = site.watch(60_000);
-  expect([starts, moves]).toEqual([2, 1]);
-  expect(downMs).toBeLessThan(10_000);
+  site.view.hung.add(site.holder);
+  expect(site.watch(21_000).starts).toBe(0);
+  expect(detail(site)).toMatch(
+    /: web has not answered for 2[01] s; it will be restarted in (39|40) s$/,
+  );
+  expect(site.watch(38_000).starts).toBe(0);
+  expect(site.watch(4_000)).toMatchObject({ starts: 1, moves: 0 });
 });
 
-test("a back end that is away for less than the service's warm-up causes no restart", () => {
-  const site = new Site({ warmUpMs: 60_000 });
+test.each([3_000, 20_000, 58_000])(
+  "a service that needs %d ms for each answer is left alone",
+  (ms) => {
+    const site = new Site();
+    site.view.busyMs.set(site.holder, ms);
+    expect(site.watch(600_000)).toEqual(UNTOUCHED);
+    expect(kinds(site)).toEqual(["health-check-fails"]);
+  },
+);
+
+test.each([
+  [{}, "broken", "a service that answers is not restarted"],
+  [{ "health-check-restart": "never" }, "hung", "it will not be restarted"],
+  [{ "health-check-restart": "nevre" }, "hung", "it will not be restarted"],
+] as const)("with %j, a %s service is left alone", (web, fault, why) => {
+  const site = new Site({ web });
+  site.view[fault].add(site.holder);
+  expect(site.watch(600_000)).toMatchObject({ starts: 0, moves: 0 });
+  expect(detail(site)).toContain(why);
+});
+
+test("with a restart time, a service that keeps answering wrongly is restarted and then moved", () => {
+  const site = new Site({ web: QUICK });
   site.view.broken.add(site.holder);
-  site.watch(40_000);
-  site.view.repair();
+  // Each of two restarts has the start timeout.
+  expect(site.watch(200_000)).toMatchObject({ starts: 2, moves: 0 });
+  expect(site.watch(10_000)).toMatchObject({ starts: 1, moves: 1 });
   expect(site.watch(60_000)).toEqual(UNTOUCHED);
+});
+
+test("the pauses between restarts grow", () => {
+  const site = new Site({ web: { ...QUICK, "move-after-failures": "" } });
+  site.view.optimismMs = 1_500;
+  site.view.broken.add(site.holder);
+  // 3 s, doubled seven times, add up to 765 s.
+  expect(site.watch(900_000).starts).toBe(8);
+});
+
+test("every node stores that a check has passed, and none stores one that has not", () => {
+  const site = new Site({ web: { "health-check": "" } });
+  const stored: string[] = [];
+  for (const machine of site.cluster.machines)
+    machine.onEffect = (effect) => {
+      if (effect.type === "store-passed-checks") stored.push(machine.name);
+    };
+  set(site, { "health-check": "http://localhost/" });
+  site.watch(10_000);
+  set(site, { "health-check": "http://localhost/mistyped" });
+  site.watch(60_000);
+  expect(stored.sort()).toEqual(site.nodes);
+});
+
+describe.each([{ isCloned: true }, { isUnmanaged: true }])("with %j", (layout) => {
+  test.each([2, 3])("a load that follows the address moves it once among %d nodes", (nodes) => {
+    const site = new Site({ ...layout, nodes });
+    site.view.isOverloaded = true;
+    expect(site.watch(600_000)).toMatchObject({ starts: 0, moves: 1 });
+    expect(detail(site)).toContain("the fault came with the address");
+    site.view.repair();
+    expect(site.watch(65_000)).toEqual(UNTOUCHED);
+    site.view.hung.add(site.holder);
+    expect(site.watch(30_000).downMs).toBeLessThan(4_500);
+  });
+
+  test("the address goes to the only node that passes, and stays if none does", () => {
+    const site = new Site({ ...layout, nodes: 5 });
+    const spare = site.nodes.findLast((node) => node !== site.holder)!;
+    for (const node of site.nodes) if (node !== spare) site.view.broken.add(node);
+    expect([site.watch(100_000).moves, site.holder]).toEqual([1, spare]);
+    site.view.broken.add(spare);
+    expect(site.watch(100_000)).toMatchObject({ starts: 0, moves: 0 });
+  });
+
+  test("nothing is done while all instances hang", () => {
+    const site = new Site(layout);
+    for (const node of site.nodes) site.view.hung.add(node);
+    expect(site.watch(600_000)).toMatchObject({ starts: 0, moves: 0 });
+  });
+});
+
+test("with a long interval, a back end that all nodes share moves nothing", () => {
+  const site = new Site({ isCloned: true, web: { "health-check-interval": "20s" } });
+  for (let round = 0; round < 5; round++) {
+    for (const node of site.nodes) site.view.broken.add(node);
+    expect(site.watch(67_000).moves).toBe(0);
+    site.view.repair();
+    expect(site.watch(67_000).moves).toBe(0);
+  }
+});
+
+test("an address follows the leader through quick switches, and the other nodes are no warning", () => {
+  const site = new Site({ isUnmanaged: true });
+  const lead = (leader: string): void => {
+    site.view.repair();
+    for (const node of site.nodes) if (node !== leader) site.view.broken.add(node);
+  };
+  set(site, { "follow-check": "" }, "address");
+  lead("node3");
+  set(site, { "follow-check": "http://localhost/" }, "address");
+  for (const leader of ["node3", "node1", "node2", "node1"]) {
+    lead(leader);
+    expect(site.watch(20_000).moves).toBeLessThan(2);
+    expect([site.holder, kinds(site), site.overview.verdict]).toEqual([
+      leader,
+      ["followed-check-declines"],
+      "ok",
+    ]);
+  }
+});
+
+describe("the scheduler", () => {
+  /** Where the address goes if node1 and node2 have these attributes. */
+  function placed(
+    site: Site,
+    attributes: Record<string, Record<string, string>>,
+  ): string | undefined {
+    const copy = new ClusterCopy(site.cluster.machines[0]!.node!.cib, {
+      nowMs: site.cluster.queue.nowMs,
+    });
+    for (const [node, values] of Object.entries(attributes))
+      for (const [name, value] of Object.entries(values)) copy.setAttribute(node, name, value);
+    return copy.settle().resourcesById.get("address")!.activeOn[0]?.name;
+  }
+
+  test.each(["1", "2 node3"])(
+    "ignores the mark '%s', with which a node of 0.5.0 asks for a guess",
+    (mark) => {
+      const site = new Site();
+      expect(placed(site, { [site.holder]: { "#avoid-service-web": mark } })).toBe(site.holder);
+    },
+  );
+
+  test.each([0, 1])("passes over a node that cannot make the check", (at) => {
+    const site = new Site({ isCloned: true });
+    const others = site.nodes.filter((node) => node !== site.holder);
+    const attributes = {
+      [site.holder]: { "#avoid-service-web": "0" },
+      [others[at]!]: { "#check-service-web": "unknown miss=bad-program" },
+    };
+    expect(placed(site, attributes)).toBe(others[1 - at]!);
+  });
 });
 
 test("a dead back end does not use up a migration-threshold", () => {
   const site = new Site({
     nodes: 2,
-    web: { "move-after-failures": "", "migration-threshold": "1" },
+    web: { "move-after-failures": "", "migration-threshold": "1", ...QUICK },
   });
   for (const node of site.nodes) site.view.broken.add(node);
   site.watch(400_000);
@@ -140,7 +282,7 @@ test("a dead back end does not use up a migration-threshold", () => {
 });
 
 test("a failover to a node where the service never becomes healthy is followed by a move", () => {
-  const site = new Site({ nodes: 5 });
+  const site = new Site({ nodes: 5, web: { ...QUICK, "move-after-failures": "1" } });
   site.cluster.machine(site.holder).powerOff();
   site.cluster.runUntil(() => site.holder !== "", 60_000, 5);
   site.view.broken.add(site.holder);
@@ -153,51 +295,19 @@ test("a check that is not understood is reported, and does nothing", () => {
   expect(site.watch(200_000)).toEqual(UNTOUCHED);
 });
 
-describe("a back end is dead", () => {
-  const breakAll = (site: Site): void =>
-    site.nodes.forEach((node) => void site.view.broken.add(node));
-
-  test("and the spare nodes cannot serve: the service goes back", () => {
-    const site = new Site();
-    const home = site.holder;
-    breakAll(site);
-    site.watch(15_000);
-    site.view.broken.delete(home);
-    expect(site.watch(900_000).downMs).toBeLessThan(100_000);
-    expect([site.holder, kinds(site)]).toEqual([home, []]);
-  });
-
-  test("and the service passes for a moment after each start: the cures still end", () => {
-    const site = new Site();
-    site.view.optimismMs = 1_500;
-    breakAll(site);
-    expect(site.watch(1_500_000)).toMatchObject({ starts: 3, moves: 2 });
-  });
-
-  test("and the service hangs meanwhile: it is restarted", () => {
-    const site = new Site();
-    breakAll(site);
-    site.watch(300_000);
-    site.view.repair();
-    site.view.hung.add(site.holder);
-    expect(site.watch(60_000).downMs).toBeLessThan(5_000);
-  });
-
-  test("for a moment, after the check was added to a running service: it is not restarted", () => {
-    const site = new Site({ warmUpMs: 60_000, web: { "health-check": "" } });
-    set(site, { "health-check": "http://localhost/" });
-    site.watch(10_000);
-    breakAll(site);
-    site.watch(8_000);
-    site.view.repair();
-    expect(site.watch(60_000)).toEqual(UNTOUCHED);
-  });
+test("a service that hangs while its back end is dead is restarted", () => {
+  const site = new Site();
+  site.view.broken.add(site.holder);
+  site.watch(300_000);
+  site.view.repair();
+  site.view.hung.add(site.holder);
+  expect(site.watch(100_000).downMs).toBeWithin(60_000, 66_000);
 });
 
 test.each(["hung", "broken"] as const)(
   "a %s service is killed only in the last seconds of its stop timeout",
   (fault) => {
-    const site = new Site();
+    const site = new Site({ web: QUICK });
     const leftMs: number[] = [];
     site.cluster.machine(site.holder).onEffect = (effect) => {
       if (effect.type === "run" && effect.action === "stop")
@@ -209,43 +319,36 @@ test.each(["hung", "broken"] as const)(
   },
 );
 
-test.each([{}, { isCloned: true, web: { "health-check": "http://192.0.2.80/" } }])(
-  "the nodes of a pair break in turn: %j",
-  (layout) => {
-    const site = new Site({ nodes: 2, ...layout });
-    for (let round = 0; round < 2; round++) {
-      site.view.repair();
-      site.view.broken.add(site.holder);
-      expect(site.watch(150_000).downMs).toBeLessThan(15_000);
-    }
-  },
-);
+test("a stop that had to kill the service is recorded", () => {
+  const site = new Site({ web: QUICK });
+  const events: unknown[] = [];
+  site.cluster.machine(site.holder).onEffect = (effect) => {
+    if (effect.type === "log" && effect.event?.kind === "service-killed") events.push(effect.event);
+  };
+  for (const takesMs of [14_000, 16_000]) {
+    site.cluster.world.clearScripts();
+    site.cluster.world.script("*/web/stop", { takesMs });
+    site.view.hung.add(site.holder);
+    site.watch(100_000);
+  }
+  expect(events).toMatchObject([{ resource: "web", afterMs: 15_000 }]);
+});
 
 test("a service that hung during maintenance mode, when no monitor runs, is restarted afterwards", () => {
-  const site = new Site();
+  const site = new Site({ web: QUICK });
   setProperty(site.cluster, "maintenance-mode", "true");
   site.view.hung.add(site.holder);
   site.watch(30_000);
   site.cluster.world.script("*/web/monitor", { takesMs: 2_000 });
   setProperty(site.cluster, "maintenance-mode", "false");
-  expect(site.watch(60_000).downMs).toBeLessThan(3_000);
-});
-
-test("the time for which a back end was dead is not taken for the service's warm-up", () => {
-  const site = new Site();
-  for (const node of site.nodes) site.view.broken.add(node);
-  site.watch(70_000);
-  site.view.repair();
-  site.watch(30_000);
-  site.view.broken.add(site.holder);
-  expect(site.watch(15_000).starts).toBeGreaterThan(0);
+  expect(site.watch(60_000).downMs).toBeLessThan(6_000);
 });
 
 describe.each([false, true])(
   "the incidents tell what the client saw; with a clone: %p",
   (isCloned) => {
-    function recorded() {
-      const site = new Site({ isCloned });
+    function recorded(web = {}) {
+      const site = new Site({ isCloned, web });
       const machine = site.cluster.machine("node3");
       const files = new Files(machine);
       machine.onEffect = (effect) => files.take(effect);
@@ -261,7 +364,7 @@ describe.each([false, true])(
       const { site, incidents } = recorded();
       if (fault === "all broken") for (const node of site.nodes) site.view.broken.add(node);
       else site.view[fault].add(site.holder);
-      const { downMs } = site.watch(40_000);
+      const { downMs } = site.watch(80_000);
       site.view.repair();
       site.watch(10_000);
       expect(incidents()).toHaveLength(1);
@@ -273,7 +376,7 @@ describe.each([false, true])(
 
     if (!isCloned)
       test("a move after the cure is no part of the outage", () => {
-        const { site, incidents } = recorded();
+        const { site, incidents } = recorded(QUICK);
         site.view.hung.add(site.holder);
         site.watch(14_000);
         standby(site.cluster, Number(site.holder.at(-1)));
@@ -304,22 +407,14 @@ describe.each([false, true])(
 
 test.each([
   ["check", "http://localhost/", "did you mean 'health-check'"],
-  ["health-check-interval", "5s", "ignores"],
+  ["health-check-method", "HEAD", "ignores"],
+  ["health-check-restart", "off", "or never"],
+  ["health-check-status", "4xx", "such as 401,403"],
+  ["health-check-host", "a\r\nb", "write a name"],
+  ["follow-check", "leader.sh", "is not understood"],
   ["follow-network", "eth0", "true or false"],
   ["move-after-failures", "three", "a whole number"],
   ["health-check", "/etc/keepalived/chk.sh", "copy"],
 ])("%s=%s is named as a mistake", (name, value, advice) => {
   expect(settingMistake("primitive", name, value)).toContain(advice);
-});
-
-test("a service that was moved to broken spare nodes goes back to where it last passed", () => {
-  const site = new Site();
-  const home = site.holder;
-  for (const node of site.nodes) if (node !== home) site.view.broken.add(node);
-  const input = `<rsc_location id="ban" rsc="site" node="${home}" score="-INFINITY"/>`;
-  site.cluster.cib("node1", { operation: "create", scope: "constraints", input });
-  site.watch(110_000);
-  site.cluster.cib("node1", { operation: "delete", scope: "constraints", input });
-  site.watch(110_000);
-  expect(site.holder).toBe(home);
 });

@@ -69,7 +69,10 @@ export class SimulatedChecks {
         const miss = isForeign
           ? ({ code: "foreign-address", detail: "" } as const)
           : clients.answer(name, watch.resource, queue.nowMs, watch.target.path);
-        return queue.after(2, () => miss?.code === "silent" || done({ miss }));
+        return queue.after(
+          clients.busyMs.get(name) ?? 2,
+          () => miss?.code === "silent" || done({ miss }),
+        );
       }
       if (clients.unplugged.has(name)) done({ miss: { code: "no-carrier", detail: "eth0" } });
       else

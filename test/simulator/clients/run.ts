@@ -1,7 +1,7 @@
 /** Faults that leave every node alive, one at a time, judged by what a client gets. */
 import { SeededRandom } from "../random.ts";
 import type { RunOptions, RunResult } from "../run.ts";
-import { type Layout, Site, START_TIMEOUT_MS } from "./site.ts";
+import { type Layout, Site } from "./site.ts";
 import { GATEWAY } from "./view.ts";
 
 /** Longer than failures and avoided nodes last. Nobody cleans up. */
@@ -29,13 +29,7 @@ function ofOneNode(round: Round, faults: Set<string>, noticeMs: number, restarts
 }
 
 /** The nodes meet the cause, and its end, within `skewMs` of each other. */
-function ofAll(
-  round: Round,
-  faults: Set<string>,
-  machines: string[],
-  skewMs: number,
-  most: { starts: number; moves: number },
-): void {
+function ofAll(round: Round, faults: Set<string>, machines: string[], skewMs: number): void {
   const { site, random } = round;
   const soon = (act: () => void): unknown =>
     site.cluster.queue.after(random.between(0, skewMs), act);
@@ -51,37 +45,47 @@ function ofAll(
     after.downMs,
     skewMs,
   );
-  expectAtMost(round, "starts that could not help", during.starts + after.starts, most.starts);
-  expectAtMost(round, "moves that could not help", during.moves + after.moves, most.moves);
+  expectAtMost(round, "starts that could not help", during.starts + after.starts, 0);
+  expectAtMost(round, "moves that could not help", during.moves + after.moves, 0);
   if (site.overview.assessment.services !== "ok")
     site.cluster.wrong("the cause has ended, and the service is not called well");
 }
 
-const NOTHING = { starts: 0, moves: 0 };
+/** The service works, so nothing may stop it. */
+function harmless(round: Round): void {
+  const { starts, moves } = round.site.watch(round.random.between(20_000, 600_000));
+  expectAtMost(round, "restarts of a service that works", starts, 0);
+  expectAtMost(round, "moves away from a service that works", moves, Number(round.isCloned));
+}
 
 const FAULTS: Record<string, (round: Round) => void> = {
-  hung: (round) => ofOneNode(round, round.site.view.hung, 4_500, 11_000 + round.warmUpMs),
-  broken: (round) =>
-    ofOneNode(round, round.site.view.broken, 4_500, START_TIMEOUT_MS + 2 * round.warmUpMs + 11_000),
+  hung: (round) => ofOneNode(round, round.site.view.hung, 4_500, 60_000 + round.warmUpMs),
+  broken(round) {
+    const { site, isCloned } = round;
+    // A single copy that answers is left alone.
+    if (isCloned) ofOneNode(round, site.view.broken, 4_500, 0);
+    else ofAll(round, site.view.broken, [site.holder], 1);
+  },
+  busy(round) {
+    const { site, random } = round;
+    site.view.busyMs.set(site.holder, random.between(3_000, 55_000));
+    harmless(round);
+  },
+  overloaded(round) {
+    // A single copy whose queue never moves cannot be told from one that hangs.
+    round.site.view.isOverloaded = round.isCloned;
+    harmless(round);
+  },
   unplugged: (round) => ofOneNode(round, round.site.view.unplugged, 3_000, round.warmUpMs),
   cut(round) {
     const { site, hasGateway, warmUpMs } = round;
     // Two nodes without a gateway cannot tell which of them is cut off.
     if (hasGateway || site.nodes.length > 2) ofOneNode(round, site.view.cut, 4_500, warmUpMs);
-    else ofAll(round, site.view.cut, [site.holder], 1, NOTHING);
+    else ofAll(round, site.view.cut, [site.holder], 1);
   },
-  "dead-back-end": (round) =>
-    ofAll(
-      round,
-      round.site.view.broken,
-      round.site.nodes,
-      1_500,
-      round.isCloned ? NOTHING : { starts: 3, moves: 2 },
-    ),
-  "switch-restart": (round) =>
-    ofAll(round, round.site.view.unplugged, round.site.nodes, 200, NOTHING),
-  "dead-gateway": (round) =>
-    round.hasGateway && ofAll(round, round.site.view.cut, [GATEWAY], 1, NOTHING),
+  "dead-back-end": (round) => ofAll(round, round.site.view.broken, round.site.nodes, 1_500),
+  "switch-restart": (round) => ofAll(round, round.site.view.unplugged, round.site.nodes, 200),
+  "dead-gateway": (round) => round.hasGateway && ofAll(round, round.site.view.cut, [GATEWAY], 1),
   "engine-crash"({ site, random }) {
     const machine = random.pick(site.cluster.machines);
     machine.killEngine();

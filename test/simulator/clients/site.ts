@@ -4,7 +4,7 @@ import { SimulatedCluster } from "../cluster.ts";
 import { meta, monitor, nvpair, primitive } from "../configuration.ts";
 import type { ClientView } from "./view.ts";
 
-export const START_TIMEOUT_MS = 100_000;
+const START_TIMEOUT_MS = 100_000;
 const STEP_MS = 100;
 
 export interface Layout {
@@ -12,6 +12,8 @@ export interface Layout {
   seed?: number;
   /** As in the example `haproxy`; else as in `service`. */
   isCloned?: boolean;
+  /** There is no resource `web`, and the address has a `follow-check`. */
+  isUnmanaged?: boolean;
   hasGateway?: boolean;
   warmUpMs?: number;
   /** Further meta attributes of `web`, and further constraints. */
@@ -19,7 +21,7 @@ export interface Layout {
   constraints?: string;
 }
 
-function cibOf({ isCloned, web: more, constraints = "" }: Layout): string {
+function cibOf({ isCloned, isUnmanaged, web: more, constraints = "" }: Layout): string {
   const limits = { "move-after-failures": "3", "failure-timeout": "10min" };
   const operations = `${monitor("web", "10s")}<op id="web-start" name="start" interval="0" timeout="${START_TIMEOUT_MS}ms"/>`;
   const web = primitive(
@@ -29,14 +31,17 @@ function cibOf({ isCloned, web: more, constraints = "" }: Layout): string {
   );
   const address = `<primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
     <instance_attributes id="ip">${nvpair("ip", "ip", "192.0.2.80")}</instance_attributes>
-    ${meta("address", { "follow-network": "true", ...limits })}</primitive>`;
+    ${meta("address", { "follow-network": "true", ...limits, ...(isUnmanaged && { "follow-check": "http://localhost/" }) })}</primitive>`;
   const together =
     '<rsc_colocation id="with" rsc="address" with-rsc="web-clone" score="INFINITY"/>';
+  const managed = isCloned
+    ? `<clone id="web-clone">${web}</clone>${address}`
+    : `<group id="site">${address}${web}</group>`;
   return `<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
     <crm_config><cluster_property_set id="options"/></crm_config><nodes/>
     <resources><primitive id="fence" class="stonith" type="fence_sim"><instance_attributes id="hosts">
     ${nvpair("hosts", "pcmk_host_list", "node1 node2 node3 node4 node5")}</instance_attributes></primitive>
-    ${isCloned ? `<clone id="web-clone">${web}</clone>${address}` : `<group id="site">${address}${web}</group>`}</resources>
+    ${isUnmanaged ? address : managed}</resources>
     <constraints>${isCloned ? together : ""}${constraints}</constraints>
     <rsc_defaults>${meta("defaults", { "resource-stickiness": "100" })}</rsc_defaults></configuration><status/></cib>`;
 }
@@ -48,7 +53,7 @@ export class Site {
   readonly nodes: string[];
 
   constructor(layout: Layout = {}) {
-    const { nodes = 3, seed = 1, hasGateway = true, warmUpMs = 0 } = layout;
+    const { nodes = 3, seed = 1, hasGateway = true, warmUpMs = 0, isUnmanaged = false } = layout;
     this.cluster = new SimulatedCluster({
       nodes,
       seed,
@@ -57,7 +62,7 @@ export class Site {
       cib: cibOf(layout),
     });
     this.nodes = this.cluster.machines.map(({ name }) => name);
-    this.view = Object.assign(this.cluster.world.clients, { hasGateway, warmUpMs });
+    this.view = Object.assign(this.cluster.world.clients, { hasGateway, warmUpMs, isUnmanaged });
     if (layout.isCloned) this.cluster.world.clones.add("web");
     this.cluster.powerOn();
     this.cluster.run(30_000 + warmUpMs);

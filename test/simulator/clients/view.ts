@@ -9,6 +9,12 @@ export class ClientView {
   readonly hung = new Set<string>();
   /** Nodes whose service answers with an error, also after a restart. */
   readonly broken = new Set<string>();
+  /** Nodes whose service works, but needs this long for each answer. */
+  readonly busyMs = new Map<string, number>();
+  /** The clients fill the queue of whichever service has the address. */
+  isOverloaded = false;
+  /** The cluster does not manage the service, which runs on all nodes. */
+  isUnmanaged = false;
   /** The nodes, or the gateway, that are off the network: with a carrier, and without one. */
   readonly cut = new Set<string>();
   readonly unplugged = new Set<string>();
@@ -31,10 +37,12 @@ export class ClientView {
 
   /** Undefined for a good answer. A service has only the path `/`. */
   answer(node: string, resource: string, nowMs: number, path = "/"): Miss | undefined {
-    if (!this.#world.where(resource).includes(node)) return { code: "refused", detail: "80" };
-    if (this.hung.has(node)) return { code: "silent", detail: "" };
+    if (!this.isUnmanaged && !this.#world.where(resource).includes(node))
+      return { code: "refused", detail: "80" };
+    const isFull = this.isOverloaded && this.#world.where("address").includes(node);
+    if (this.hung.has(node) || isFull) return { code: "silent", detail: "" };
     if (path !== "/") return { code: "status", detail: "404" };
-    const ageMs = nowMs - this.#startedMs.get(`${node}/${resource}`)!;
+    const ageMs = nowMs - (this.isUnmanaged ? 0 : this.#startedMs.get(`${node}/${resource}`)!);
     return ageMs >= this.warmUpMs && (!this.broken.has(node) || ageMs < this.optimismMs)
       ? undefined
       : { code: "status", detail: "503" };
@@ -52,6 +60,8 @@ export class ClientView {
   }
 
   repair(): void {
-    for (const faults of [this.hung, this.broken, this.cut, this.unplugged]) faults.clear();
+    for (const faults of [this.hung, this.broken, this.cut, this.unplugged, this.busyMs])
+      faults.clear();
+    this.isOverloaded = false;
   }
 }

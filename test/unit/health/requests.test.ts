@@ -6,18 +6,34 @@ import { join } from "node:path";
 import { generate } from "selfsigned";
 import { sharedBits } from "../../../internal/base/mod.ts";
 import { CHECK_FOLDER, parseCheckTarget } from "../../../internal/cib/mod.ts";
+import { isOwnRequest } from "../../../internal/command-support/service-output/own-requests.ts";
 import { printReport } from "../../../internal/health/mod.ts";
 import { HealthWatcher } from "../../../internal/host/health/mod.ts";
+import { ownAddresses } from "../../../internal/host/sockets/own-addresses.ts";
 
 /** The first result that is no mere doubt. */
-function resultOf(text: string, timeoutMs = 2_000): Promise<string> {
+function resultOf(
+  text: string,
+  timeoutMs = 2_000,
+  more = {},
+  addresses: string[] = [],
+): Promise<string> {
   const target = parseCheckTarget(text);
   if (!target.ok) throw new Error(target.error);
   const { promise, resolve } = Promise.withResolvers<string>();
   const watcher = new HealthWatcher(
     (_, report) => report.state === "doubtful" || resolve(printReport(report)),
   );
-  watcher.set(1, { kind: "service", resource: "shop", target: target.value, timeoutMs });
+  watcher.set(1, {
+    kind: "service",
+    resource: "shop",
+    target: { ...target.value, ...more },
+    timeoutMs,
+    intervalMs: 1_000,
+    isFollowed: false,
+    restart: null,
+    addresses,
+  });
   return promise.finally(() => watcher.close());
 }
 
@@ -35,6 +51,46 @@ describe.concurrent("a server", () => {
     });
     expect(await resultOf(`http://localhost:${server.port}/`)).toBe(expected);
     expect(await resultOf(`tcp://localhost:${server.port}`)).toBe("passing");
+  });
+
+  test.each([
+    ["Content-Length: 5\r\n\r\nwhole", "passing"],
+    ["Content-Length: 9\r\n\r\nhalf", "failing miss=broken-off"],
+    ["Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n", "passing"],
+    ["Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n", "failing miss=broken-off"],
+    ["Server: half", "failing miss=broken-off"],
+  ])("that closes after %j", async (rest, expected) => {
+    using server = Bun.listen({
+      hostname: "127.0.0.1",
+      port: 0,
+      socket: { data: (socket) => void socket.end(`HTTP/1.1 200 OK\r\n${rest}`) },
+    });
+    expect(await resultOf(`http://localhost:${server.port}/`)).toStartWith(expected);
+  });
+
+  test("that wants a login for one host", async () => {
+    using server = Bun.serve({
+      hostname: "127.0.0.1",
+      port: 0,
+      fetch: ({ headers }) =>
+        new Response("", { status: headers.get("host") === "shop.example" ? 401 : 404 }),
+    });
+    const ask = (more: object) => resultOf(`http://127.0.0.1:${server.port}/`, 2_000, more);
+    expect(await ask({ statuses: [401] })).toBe("failing miss=status detail=404");
+    expect(await ask({ hostHeader: "shop.example" })).toBe("failing miss=status detail=401");
+    expect(await ask({ hostHeader: "shop.example", statuses: [401] })).toBe("passing");
+  });
+
+  // The machine's own IPv4 address stands for a floating one.
+  const own = ownAddresses().find((each) => /^(?!127\.)[\d.]+$/.test(each));
+  test.skipIf(own === undefined).each([
+    ["127.0.0.1", "localhost", "passing miss=not-on-address"],
+    ["127.0.0.1", "127.0.0.1", "passing"],
+    ["0.0.0.0", "localhost", "passing"],
+  ])("that listens on %s, asked as %s", async (hostname, host, expected) => {
+    using server = Bun.listen({ hostname, port: 0, socket: { data() {} } });
+    const result = await resultOf(`tcp://${host}:${server.port}`, 2_000, {}, [own!]);
+    expect(result.split(" detail")[0]).toBe(expected);
   });
 
   test("that floods the connection is cut off", async () => {
@@ -101,6 +157,17 @@ test.each([
   ["http://me:secret@localhost/", "cannot hold a user or password"],
 ])("%s is refused", (text, why) => {
   expect(parseCheckTarget(text)).toEqual({ ok: false, error: expect.stringContaining(why) });
+});
+
+test.each([
+  ['127.0.0.1 - - [02/Jan/2027 10:00:00] "GET /health HTTP/1.1" 200 -', true],
+  ['10.0.0.1 - - "GET /health HTTP/1.1" 200 3 "-" "muster-health-check"', true],
+  ['192.0.2.7 - - [02/Jan/2027 10:00:00] "GET /health HTTP/1.1" 200 -', false],
+  ['127.0.0.1 - - [02/Jan/2027 10:00:00] "GET /report HTTP/1.1" 500 -', false],
+])("the line %s is of the check: %p", (line, expected) => {
+  expect(isOwnRequest(line, { type: "http", host: "localhost", port: 80, path: "/health" })).toBe(
+    expected,
+  );
 });
 
 test.each([
