@@ -79,7 +79,9 @@ export class Drill {
           whyNotMove(now, move),
         );
         site.print(`[${index + 1}/${moves.length}] Moving ${moveText(move)}`);
-        await this.#moveOne(move, start, recoveryMs);
+        await this.#moveOne(move, start, recoveryMs).catch(async (failure: unknown) => {
+          throw (await this.#turnBack(move, start)) ?? failure;
+        });
         if (moves[index + 1]?.service !== move.service) await letGo();
       }
       await this.#recovery(recoveryMs);
@@ -126,6 +128,31 @@ export class Drill {
     };
     await this.#proof(start, stays, recoveryMs);
     this.#target = null;
+  }
+
+  /** The cluster moves nothing on a guess, but the drill knows where a service that now misses its check has worked. */
+  async #turnBack(
+    { service, followers, from }: Move,
+    start: Snapshot,
+  ): Promise<DrillFailure | null> {
+    const [site, lock] = [this.#site, this.#lock];
+    const now = await site.look();
+    if (now === null || service.promoted) return null;
+    const ids = new Set([service, ...followers].flatMap(({ primitives }) => primitives));
+    const unproved = new Watch(start.working).unproved(now.working, site.elapsedMs(), ids);
+    const why = firstOf(unproved.filter(({ code }) => code === "work.not-healthy"));
+    const isBack = ({ working }: Snapshot): boolean =>
+      nodeOf(service, placementOf(working)) === from;
+    if (why === null || isBack(now)) return null;
+    const written = await lock.edit((cib) =>
+      orderMove(cib, { service, to: from }, lock.leaseEndMs()),
+    );
+    if (!written.ok) return null;
+    const lacks: Lacks = (later) => (later.idle && isBack(later) ? null : "it has not arrived");
+    const back = await site.showingProgress(until(site, lacks, { withinMs: 0 }));
+    return new DrillFailure(
+      `${why}; ${nameOf(service)} ${back.ok ? "was" : "could not be"} moved back to ${from}`,
+    );
   }
 
   /** With `recoveryMs` null, it ends after the failover and does not wait for the node. */

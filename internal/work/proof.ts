@@ -82,7 +82,7 @@ export function* doubtsOf(
     ids.includes(id) && checks.filter(({ check }) => check === "service").length === 1 ? id : [],
   );
   if (single.length > 0)
-    yield `Whether ${single.join(", ")} will pass the health check on another node. If not, clients wait for the start timeout before the cluster moves on.`;
+    yield `Whether ${single.join(", ")} will pass the health check on another node. The cluster does not move a service only because it answers wrongly.`;
   for (const { kind, text, resources } of checked)
     if (kind === "service-file-differs" && resources.some((id) => ids.includes(id)))
       yield `Whether this difference is harmless: ${text}.`;

@@ -180,7 +180,9 @@ test("a drill waits for a health check on each node, and fails where that never 
   expect(lines.join()).toMatch(/has not passed its check.*passed after another 6\d s/);
   expect([...served].sort()).toEqual(nodes);
   view.broken.add(nodes.find((node) => node !== holder)!);
-  expect(await drillAt(siteOn(cluster, "node3"))).toContain("HTTP status 503");
+  expect(await drillAt(siteOn(cluster, "node3"))).toMatch(/HTTP status 503.*was moved back/);
+  cluster.run(70_000);
+  expect(view.isServed(cluster.queue.nowMs)).toBe(true);
 });
 
 test.each(["broken", "unplugged"] as const)(

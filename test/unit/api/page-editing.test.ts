@@ -215,6 +215,11 @@ describe("a form's command", () => {
       { "op.web-monitor-interval-10s.timeout": "40s" },
       "resource update web op monitor id=web-monitor-interval-10s interval=10s timeout=40s on-fail=block",
     ],
+    [
+      "edit?id=web",
+      { "meta.health-check": "tcp://localhost:80" },
+      "resource update web meta health-check=tcp://localhost:80",
+    ],
     ["edit?id=shop", { "meta.priority": "5" }, "resource meta shop priority=5"],
     [
       "resource?agent=ocf:pacemaker:Stateful",
