@@ -38,8 +38,13 @@ resources:
   database-address:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.33, cidr_netmask: 24}
-    # The address leaves a node that has lost its network.
-    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
+    meta:
+      # The address leaves a node whose MariaDB has ended or hangs, without waiting for the monitor.
+      follow-check: /etc/muster/health-checks/galera
+      # It also leaves a node that has lost its network.
+      follow-network: true
+      move-after-failures: 3
+      failure-timeout: 10min
 
 constraints:
   location:

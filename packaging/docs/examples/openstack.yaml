@@ -91,6 +91,9 @@ resources:
     meta:
       # This program fails if cinder-volume has stopped reporting to the database.
       health-check: /etc/muster/health-checks/cinder-volume
+      health-check-interval: 5s
+      health-check-timeout: 10s
+      health-check-restart: 1min
       move-after-failures: 3
       failure-timeout: 10min
     operations:
