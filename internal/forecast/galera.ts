@@ -1,9 +1,23 @@
 /** What ocf:heartbeat:galera publishes. An instance runs MariaDB only while it is promoted. */
+import { shell } from "../base/mod.ts";
 import type { Signs } from "./replication.ts";
 
-/** The attribute by which an instance tells how new its data are. */
-export function lastCommitAttribute(id: string): string {
-  return `${id}-last-committed`;
+/** How an instance without any commit reports that, besides -1. */
+const NO_COMMIT = "18446744073709551615";
+
+/** The node that has reported the newest data, and the commands that have it found the database without waiting for others. */
+export function forcedBootstrap(
+  id: string,
+  nodes: readonly { name: string; attributes: Record<string, string> }[],
+): { node: string; order: string } | undefined {
+  const reported = nodes.flatMap(({ name, attributes }) => {
+    const commit = attributes[`${id}-last-committed`];
+    return commit === undefined ? [] : { name, commit: commit === NO_COMMIT ? -1 : Number(commit) };
+  });
+  const node = reported.sort((a, b) => b.commit - a.commit)[0]?.name;
+  if (node === undefined) return undefined;
+  const choose = shell`crm_attribute -N ${node} -l reboot -n ${`${id}-bootstrap`} -v true`;
+  return { node, order: `${choose} && ${shell`crm_attribute -N ${node} -p ${id} -v 100`}` };
 }
 
 /**
@@ -23,5 +37,5 @@ export function awaitedMembers({ id, parameter, attributeOn }: Signs): string[] 
     attributeOn(node, `${id}-safe-to-bootstrap`) === "1" ||
     attributeOn(node, `${id}-bootstrap`) === "true";
   if (nodes.some(isChosen)) return [];
-  return nodes.filter((node) => attributeOn(node, lastCommitAttribute(id)) === undefined);
+  return nodes.filter((node) => attributeOn(node, `${id}-last-committed`) === undefined);
 }

@@ -3,7 +3,7 @@ export { type CheckReport, checkReportsOf } from "./check-reports.ts";
 export { ClusterCopy, type CopyOptions } from "./cluster-copy.ts";
 export { awaitsFencing, isLost, membersCanFence, reachWarnings } from "./fencing.ts";
 export { forecastOf } from "./forecast.ts";
-export { lastCommitAttribute } from "./galera.ts";
+export { forcedBootstrap } from "./galera.ts";
 export { type NodeServices, servicesOn } from "./node-services.ts";
 export { transientPair } from "./node-states.ts";
 export { findOrderLoop, type OrderLoop, ordersBetween } from "./order-loop.ts";

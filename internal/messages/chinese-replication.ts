@@ -14,7 +14,7 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "它正在获取缺失的提交，其间由其他节点提供服务。如果持续不结束，请查看该节点上 MariaDB 的日志。",
   "bootstrap-waits.text": "{subject} 正在等待 {nodes}，那里可能有最新的提交",
   "bootstrap-waits.next":
-    "请恢复 {node}，使 {subject} 能在那里启动。如果该节点已永久丢失，'{order}' 会放弃它的提交并继续；参见 'muster help galera'。",
+    "请恢复 {nodes}。如果无法恢复，'{order}' 会从现有数据最新的 {node} 启动 {subject}。最后的提交可能因此丢失；参见 'muster help galera'。",
   "replica.lag": "落后 {mebibytes} MiB",
   "replica.late": "落后数秒",
   "replica.starting": "数据库服务正在启动",

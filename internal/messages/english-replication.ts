@@ -13,7 +13,7 @@ export const ENGLISH_REPLICATION = {
     "It fetches the commits that it has missed, while the other nodes serve. If this lasts, read MariaDB's log there.",
   "bootstrap-waits.text": "{subject} waits for {nodes}, which may have the newest commits",
   "bootstrap-waits.next":
-    "Bring {node} back, so that {subject} can start there. If it is lost for good, '{order}' goes on without its commits; see 'muster help galera'.",
+    "Bring {nodes} back. If you cannot, '{order}' starts {subject} from {node}, which has the newest data here. The last commits can then be lost; see 'muster help galera'.",
   "replica.lag": "{mebibytes} MiB behind",
   "replica.late": "some seconds behind",
   "replica.starting": "its server is starting",

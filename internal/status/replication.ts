@@ -1,6 +1,5 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
-import { shell } from "../base/mod.ts";
-import { holdsCommitsBack, lastCommitAttribute, replicationOf } from "../forecast/mod.ts";
+import { forcedBootstrap, holdsCommitsBack, replicationOf } from "../forecast/mod.ts";
 import { asMessage, joined, type Message, nameList, say } from "../messages/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
@@ -123,19 +122,17 @@ function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
 }
 
 /**
- * As with `toPromote`, the command that can lose commits is only named. A node that is online is not waited for long:
- * its instance is about to start, or has a finding of its own.
+ * As with `toPromote`, the command that can lose commits is only named. It is not offered while a node that is online has
+ * yet to report, because that node may have the newest data. Its instance is about to start, or has a finding of its own.
  */
 function toBootstrap(subject: string, { hindrance }: Replica, all: Facts["nodes"]): Finding[] {
-  const isThere = (name: string): boolean =>
-    all.some((each) => each.name === name && ["online", "joining"].includes(each.state));
-  const nodes = hindrance?.needed?.filter((name) => !isThere(name)) ?? [];
-  const [node] = nodes;
-  if (node === undefined) return [];
-  const order = shell`crm_attribute --node ${node} --lifetime reboot --name ${lastCommitAttribute(subject)} --update 0`;
-  const text = say("bootstrap-waits.text", { subject, nodes: nameList(nodes) });
-  const next = say("bootstrap-waits.next", { subject, node, order });
-  return [{ ...finding("promotion-waits", subject), ...worded(text, next), nodes }];
+  const nodes = hindrance?.needed ?? [];
+  const there = all.filter(({ state }) => state === "online" || state === "joining");
+  const forced = forcedBootstrap(subject, there);
+  if (!forced || nodes.length === 0 || there.some(({ name }) => nodes.includes(name))) return [];
+  const values = { ...forced, subject, nodes: nameList(nodes) };
+  const words = worded(say("bootstrap-waits.text", values), say("bootstrap-waits.next", values));
+  return [{ ...finding("promotion-waits", subject), ...words, nodes }];
 }
 
 function anyOf([first = "", ...rest]: string[]): Message {

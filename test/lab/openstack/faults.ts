@@ -1,9 +1,11 @@
 /** What happens to the control plane. Each fault ends with all machines on. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
 import { type Check, type Cluster, ensure } from "../checks.ts";
-import { lab, labAsync, must, on, until } from "../machines.ts";
+import { lab, labAsync, must, on, STATE, until } from "../machines.ts";
 import { holderOf } from "../services.ts";
 import { ensureTrueVerdicts, nowS, outageText, served } from "./client.ts";
-import { beginWell, each, followOn, LIMIT_S, NODES, nodesWith, noticed } from "./machines.ts";
+import { beginWell, each, LIMIT_S, NODES, nodesWith, noticed } from "./machines.ts";
 import { ensureNoLoss, KINDS, whole } from "./site.ts";
 
 const holder = (resource: string): string => holderOf(resource, "node1")!;
@@ -81,16 +83,19 @@ const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
     await each("kill", NODES);
     await each("boot", NODES);
   },
-  /** Only here are commands typed: those of galera.md. */
+  /** Only here is a command typed: the one that the status names. */
   async "power-cut-with-one-missing"() {
     await each("kill", NODES);
     await each("boot", ["node1", "node2"]);
     const waits = () => /waits for node3/.test(on("node1", "muster status").out);
     await until("the status names the missing controller", waits, LIMIT_S, 3000);
-    await followOn("galera", { sections: /^When all/, rules: { "muster status": { codes: [1] } } });
+    const { out } = on("node1", "muster status");
+    must("node1", /'(crm_attribute .*?)'/.exec(out)![1]!);
     const areTwo = () => nodesWith("galera", "Promoted", "node1").length === 2;
     await until("the database returns", areTwo, LIMIT_S, 3000);
     await served(KINDS, LIMIT_S);
+    // As galera.md says.
+    rmSync(join(STATE, "node3/root/var/lib/mysql/grastate.dat"));
     lab("boot", "node3");
   },
 };

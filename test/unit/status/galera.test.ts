@@ -50,19 +50,21 @@ test.each([
   "wsrep_cluster_address=gcomm://node1,node2,node3",
   "wsrep_cluster_address=gcomm://a,b,c cluster_host_map=node1:a;node2:b;node3:c",
 ])("after a power cut, the missing node and the way out are named: %s", (parameters) => {
-  const found = findingsOf(cluster([[STARTED, told], [STARTED, told], null], parameters));
+  const found = findingsOf(
+    cluster([[STARTED, told], [STARTED, "db-last-committed=12"], null], parameters),
+  );
   expect(found.map(({ text }) => text)).toEqual([
     "db waits for node3, which may have the newest commits",
   ]);
   expect(found[0]!.next).toContain(
-    "'crm_attribute --node node3 --lifetime reboot --name db-last-committed --update 0'",
+    "'crm_attribute -N node2 -l reboot -n db-bootstrap -v true && crm_attribute -N node2 -p db -v 100'",
   );
   expect(found[0]!.fix).toBe("");
 });
 
-test("no node is named if the last one to stop is there, or if all are online", () => {
+test("no node is named if the last one to stop is there, or while one that is online has yet to report", () => {
   const stoppedLast = cluster([[STARTED, `${told} db-safe-to-bootstrap=1`], [STARTED, told], null]);
-  const starting = cluster([[STARTED, told], [STARTED, told], [""]]);
+  const starting = cluster([[STARTED, told], [""], null]);
   for (const cib of [stoppedLast, starting])
     expect(findingsOf(cib).map(({ kind }) => kind)).toEqual(["not-promoted"]);
 });
