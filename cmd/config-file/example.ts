@@ -2,7 +2,7 @@ import { isIP } from "node:net";
 import { parseCheckTarget } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { out, UsageError } from "../../internal/command-support/program/mod.ts";
-import { exampleIds, fillExample, SAMPLE_CHECK } from "../../internal/config-file/mod.ts";
+import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import galera from "../../packaging/docs/examples/galera.yaml" with { type: "text" };
 import haproxy from "../../packaging/docs/examples/haproxy.yaml" with { type: "text" };
@@ -84,7 +84,7 @@ const EXAMPLES = new Map<string, Example>([
       text: openstack,
       about: "a control plane, with a public, an internal and Redis's address",
       choices: ["check"],
-      check: SAMPLE_CHECK,
+      check: "http://127.0.0.1/",
       adapt: promoteAll,
     },
   ],

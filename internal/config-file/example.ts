@@ -27,9 +27,6 @@ export interface ExampleValues {
   isFast?: boolean;
 }
 
-/** The health check in the examples' files that stands for the user's own. */
-export const SAMPLE_CHECK = "http://localhost/";
-
 /** The fence devices are left out: a cluster has its own. */
 export function fillExample(
   text: string,
@@ -54,7 +51,8 @@ export function fillExample(
   if (all.size > 0) replaceAll(document, all);
   if (prefix !== undefined) prefixIds(document, prefix);
   for (const { value: resource } of resourcesOf(document, /:/)) {
-    if (check && resource!.getIn(["meta", "health-check"]) === SAMPLE_CHECK)
+    // A program in the file belongs to its guide, and only a URL stands for the user's own check.
+    if (check && `${resource!.getIn(["meta", "health-check"])}`.startsWith("http:"))
       resource!.setIn(["meta", "health-check"], check);
     if (isFast) resource!.setIn(["meta", "requires"], "quorum");
   }

@@ -1,7 +1,7 @@
 export { exportCluster } from "./cluster.ts";
 export { describeAgent, describeConfiguration, describeProperties } from "./describe.ts";
 export { differenceLines } from "./difference.ts";
-export { exampleIds, fillExample, SAMPLE_CHECK } from "./example.ts";
+export { exampleIds, fillExample } from "./example.ts";
 export type { Message } from "./format/load.ts";
 export type { FileText } from "./format/merge.ts";
 export { jsonSchema } from "./format/schema.ts";

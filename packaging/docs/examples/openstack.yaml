@@ -69,7 +69,7 @@ resources:
         agent: systemd:haproxy
         meta:
           # The addresses leave a haproxy that hangs, or that reaches no back end while another one does.
-          health-check: http://localhost/
+          health-check: http://127.0.0.1/
           failure-timeout: 10min
         operations:
           - {name: monitor, interval: 10s, timeout: 100s}
