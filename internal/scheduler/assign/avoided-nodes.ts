@@ -57,13 +57,20 @@ function isMarked({ configId }: Resource, node: Node): boolean {
   return node.attribute(avoidAttribute("service", configId)) === AVOID_MARK;
 }
 
-/** What a check drives from one node must not go to another on a guess. */
-function isNoRefuge(ws: WorkingSet, resource: Resource, node: Node): boolean {
-  if (!ws.nodes.some((each) => isMarked(resource, each))) return false;
+function passesOn(resource: Resource, node: Node): boolean {
   const { state } = parseReport(
     node.attribute(reportAttribute("service", resource.configId)) ?? "",
   );
-  return state !== "passing" && state !== "doubtful";
+  return (state === "passing" || state === "doubtful") && !isMarked(resource, node);
+}
+
+/**
+ * While some node asks to be avoided, nothing goes to a node on a guess. What is on that node leaves only if another one
+ * passes now: the mark stays when the node that had passed fails too.
+ */
+function isAvoidedByCheck(ws: WorkingSet, resource: Resource, node: Node, holds: boolean): boolean {
+  if (!holds) return ws.nodes.some((each) => isMarked(resource, each)) && !passesOn(resource, node);
+  return isMarked(resource, node) && ws.nodes.some((each) => passesOn(resource, each));
 }
 
 function runsOn(resource: Resource, node: Node): boolean {
@@ -76,10 +83,9 @@ function* avoidancesOf(ws: WorkingSet, resource: Resource, node: Node): Generato
   const place = { resource: resource.id, node: node.name, count, isThere, lastFailure };
   if (node.attributes.has(avoidAttribute("network", resource.configId)))
     yield { ...place, cause: "network" };
-  if (isMarked(resource, node) || isNoRefuge(ws, resource, node)) {
-    const holds = leaving(resource, "service").some((each) => runsOn(each, node));
-    if (isMarked(resource, node) || !holds) yield { ...place, cause: "service", isThere: holds };
-  }
+  const holds = leaving(resource, "service").some((each) => runsOn(each, node));
+  if (isAvoidedByCheck(ws, resource, node, holds))
+    yield { ...place, cause: "service", isThere: holds };
   if (!keepsTrying(resource) || resource.failureIgnored || runsWellOn(resource, node)) return;
   const limits = [
     scoreOf(ws, resource.meta.get("move-after-failures") ?? null, 0),
@@ -113,9 +119,10 @@ export function affordableAvoidances(
   ws: WorkingSet,
   assigned: (avoided: Avoidance[]) => WorkingSet,
 ): Avoidance[] {
-  const wanted = ws.corrects.avoidedNodes ? wantedAvoidances(ws) : [];
-  if (wanted.length === 0) return [];
-  const needed = servicesOf(assigned([]));
+  if (!ws.corrects.avoidedNodes || wantedAvoidances(ws).length === 0) return [];
+  // Only an assigned input has its constraints read, and so knows which addresses go with a clone.
+  const plain = assigned([]);
+  const [wanted, needed] = [wantedAvoidances(plain), servicesOf(plain)];
   const kept: Avoidance[] = [];
   let trials = 0;
   const keep = (some: Avoidance[]): void => {

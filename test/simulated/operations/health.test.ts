@@ -259,6 +259,17 @@ describe("the scheduler", () => {
     },
   );
 
+  test.each([0, 1])("leaves the address alone if the node that passed fails by now", (at) => {
+    const site = new Site({ isCloned: true });
+    const failing = { "#check-service-web": "failing miss=status detail=503" };
+    const unmarked = site.nodes.filter((node) => node !== site.holder)[at];
+    const attributes = site.nodes.map((node) => [
+      node,
+      node === unmarked ? failing : { ...failing, "#avoid-service-web": "0" },
+    ]);
+    expect(placed(site, Object.fromEntries(attributes))).toBe(site.holder);
+  });
+
   test.each([0, 1])("passes over a node that cannot make the check", (at) => {
     const site = new Site({ isCloned: true });
     const others = site.nodes.filter((node) => node !== site.holder);
