@@ -1,4 +1,4 @@
-import type { Command } from "../internal/command-support/program/mod.ts";
+import type { Command, Declaration } from "../internal/command-support/program/mod.ts";
 
 /** Every command by name. Keep each group sorted. */
 export const commands: Record<string, Command> = {
@@ -49,13 +49,12 @@ export const commands: Record<string, Command> = {
   },
   diff: {
     summary: "shows what applying a YAML file would change",
-    load: () => import("./config-file/apply.ts"),
+    load: async () => ({ main: (await import("./config-file/apply.ts")).diff }),
     subcommand: true,
   },
   drill: {
     summary: "proves that failover works: moves each service, or fences a node",
     load: () => import("./drill/main.ts"),
-    usageCode: 2,
     subcommand: true,
   },
   example: {
@@ -102,7 +101,6 @@ export const commands: Record<string, Command> = {
   check: {
     summary: "says whether a failover would work, and what to fix",
     load: () => import("./check/main.ts"),
-    usageCode: 3,
     subcommand: true,
   },
   links: {
@@ -142,13 +140,11 @@ export const commands: Record<string, Command> = {
   node: {
     summary: "adds, removes or restores a node; says whether a node may be taken down",
     load: () => import("./node/main.ts"),
-    usageCode: 2,
     subcommand: true,
   },
   rolling: {
     summary: "patches and restarts or reboots one node after the other",
     load: () => import("./rolling/main.ts"),
-    usageCode: 2,
     subcommand: true,
   },
   "rolling-worker": {
@@ -165,13 +161,11 @@ export const commands: Record<string, Command> = {
   status: {
     summary: "shows whether all is well, what happened in the last 24 hours, and what runs where",
     load: () => import("./status/main.ts"),
-    usageCode: 3,
     subcommand: true,
   },
   top: {
     summary: "shows the status live in a terminal",
     load: () => import("./top/main.ts"),
-    usageCode: 64,
     subcommand: true,
   },
   // Fence agents.
@@ -364,3 +358,19 @@ export const commands: Record<string, Command> = {
     load: () => import("./pcs/main.ts"),
   },
 };
+
+/** The names of muster's own commands that people run, sorted. */
+export function ownNames(): string[] {
+  return Object.keys(commands)
+    .filter((name) => commands[name]!.subcommand === true && commands[name]!.internal !== true)
+    .sort();
+}
+
+export async function declarationOf(name: string): Promise<Declaration> {
+  return (await commands[name]!.load()).main.declared!;
+}
+
+/** This loads them all, so it is for the build and the tests. */
+export function ownCommands(): Promise<[name: string, declared: Declaration][]> {
+  return Promise.all(ownNames().map(async (name) => [name, await declarationOf(name)]));
+}

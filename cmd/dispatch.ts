@@ -1,16 +1,13 @@
 import { basename } from "node:path";
 import { VERSION } from "../internal/base/mod.ts";
 import {
-  type Command,
+  closeCommand,
   commandNamed,
   errOut,
-  IO_ERROR,
   out,
   reportDefect,
   reportUncaught,
   runCommand,
-  takeQuorumWarning,
-  takeUnsaved,
   useCommands,
 } from "../internal/command-support/program/mod.ts";
 import { undecodedArgument, undecodedVariable, usageCode } from "./arguments.ts";
@@ -25,7 +22,7 @@ export function dispatch(argv0: string, words: string[]): Promise<number> {
 async function choose(argv0: string, words: string[]): Promise<number> {
   const called = basename(argv0);
   const own = commandNamed(called);
-  if (own !== undefined && own.subcommand !== true) return run(own, words, called);
+  if (own !== undefined && own.subcommand !== true) return run(words, called);
   const first = words[0];
   if (first === undefined || first === "--help" || first === "-h" || first === "help") {
     const { help, usage } = await import("./help/manual.ts");
@@ -36,8 +33,7 @@ async function choose(argv0: string, words: string[]): Promise<number> {
     out(`muster ${VERSION}\n`);
     return 0;
   }
-  const command = commandNamed(first);
-  if (command !== undefined) return run(command, words.slice(1), first);
+  if (commandNamed(first) !== undefined) return run(words.slice(1), first);
   errOut((await import("./unknown-command.ts")).unknownCommand(first, words.slice(1)));
   return 1;
 }
@@ -52,7 +48,7 @@ function resetChildSignal(): void {
 
 function doNothing(): void {}
 
-async function run(command: Command, argv: string[], name: string): Promise<number> {
+async function run(argv: string[], name: string): Promise<number> {
   const complaint = undecodedArgument(argv) ?? undecodedVariable();
   if (complaint !== null) {
     errOut(`${name}: ${complaint}\n`);
@@ -65,17 +61,11 @@ async function run(command: Command, argv: string[], name: string): Promise<numb
   reportUncaught(name);
   resetChildSignal();
   try {
-    const code = await runCommand(name, argv);
-    const warning = takeQuorumWarning();
-    if (warning !== null) errOut(`${warning}\n`);
-    const unsaved = takeUnsaved();
-    if (unsaved === null) return code;
-    errOut(`${name}: ${unsaved}\n`);
-    return code || (name === "pcs" ? 1 : IO_ERROR);
+    return closeCommand(name, await runCommand(name, argv));
   } catch (error) {
     if (error instanceof Error && error.name === "UsageError") {
       errOut(`muster ${name}: ${error.message}\n`);
-      return command.usageCode ?? 1;
+      return 1;
     }
     // A daemon under systemd is not run again by hand: its report goes into the journal.
     return reportDefect(name, error, process.env["NOTIFY_SOCKET"] === undefined);

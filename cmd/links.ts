@@ -2,28 +2,34 @@
 
 import { lstatSync, mkdirSync, readlinkSync, symlinkSync, unlinkSync } from "node:fs";
 import { basename, join } from "node:path";
-import { asksForHelp, errOut, out, parseWords } from "../internal/command-support/program/mod.ts";
+import {
+  errOut,
+  form,
+  out,
+  ownCommand,
+  REPORT_OPTIONS,
+} from "../internal/command-support/program/mod.ts";
 import { commands } from "./commands.ts";
 
-const USAGE = `muster links: makes pcs, crm_mon and the other programs available under their own names
+export const main = ownCommand({
+  forms: {
+    "": form({
+      args: "FOLDER",
+      about: `Makes a link to this executable for each program in FOLDER, so that pcs, crm_mon and the others are
+available under their own names. Other files of these names are left alone.`,
+      options: {
+        remove: { type: "boolean", description: "remove those links" },
+        ...REPORT_OPTIONS,
+      },
+      run: ({ remove, _: [folder] }) => changeLinks(folder!, remove === true),
+    }),
+  },
+  examples: { "muster links ~/.local/bin": "get pcs and the other programs without a package" },
+  exitCodes: { 0: "done", 1: "a link was not made, or a wrong command line" },
+  usageCode: 1,
+});
 
-Usage: muster links [--remove] FOLDER
-
-Makes a link to this executable for each program in FOLDER, or removes those links.
-Other files of these names are left alone.
-`;
-
-export function main(argv: string[]): number {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  const { remove, _: folders } = parseWords(argv, { remove: { type: "boolean" } });
-  const [folder] = folders;
-  if (folder === undefined || folders.length > 1) {
-    errOut(USAGE);
-    return 1;
-  }
+function changeLinks(folder: string, remove: boolean): number {
   const paths = Object.keys(commands)
     .filter((name) => commands[name]?.subcommand !== true)
     .map((name) => join(folder, name));

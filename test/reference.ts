@@ -15,6 +15,7 @@ import {
 import { nodeEndpoints } from "../internal/node/mod.ts";
 import { RING_REQUESTS } from "../internal/ring/requests.ts";
 import { CORRECTIONS } from "../internal/scheduler/mod.ts";
+import { COMMAND_PARTS } from "./command-reference.ts";
 
 const root = join(import.meta.dir, "..");
 export const MANUAL = join(root, "packaging/docs");
@@ -122,6 +123,7 @@ export function generatedParts(): Record<string, string> {
       ["meta attribute", "default", "meaning"],
       OWN_META.map((meta: KnownOption) => [code(meta.name), meta.default ?? "none", meta.short]),
     ),
+    ...COMMAND_PARTS,
     limits: limitTables(),
     corrections: correctionLists(),
     pcsd: byRight("routes", rightsOf(pcsdRoutes)),

@@ -3,48 +3,68 @@ import { printable } from "../../internal/base/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { askPcsd } from "../../internal/command-support/peers/mod.ts";
 import {
-  asksForHelp,
+  addToResult,
   errOut,
+  type Form,
+  form,
+  JSON_OPTION,
   out,
-  parseWords,
-  UsageError,
+  ownCommand,
+  REPORT_OPTIONS,
 } from "../../internal/command-support/program/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { admitReader, memberNames, type PcsContext, runAsVerb } from "../../internal/pcs/mod.ts";
 
-const USAGE = `Usage: muster access list
-       muster access revoke USER|ID
-       muster access add-reader|remove-reader USER
+export const main = ownCommand({
+  about: "Manages who may use the web page and the API, on all cluster nodes.",
+  forms: {
+    list: form({
+      about: "Lists the readers, and the id, user and date of each token.",
+      options: JSON_OPTION,
+      result: (z) => {
+        const token = z.object({ id: z.string(), created: z.string(), user: z.string() });
+        const node = { node: z.string(), readers: z.array(z.string()), tokens: z.array(token) };
+        return z.object({ nodes: z.array(z.object(node)) });
+      },
+      run: () => onAllNodes(list),
+    }),
+    revoke: change(
+      "USER|ID",
+      "Revokes all tokens and page sessions of a user, or one token. The tokens by which the nodes reach each other stay.",
+      revoke,
+    ),
+    "add-reader": change(
+      "USER",
+      "Lets an existing account outside the group haclient log in and watch the cluster. It can change nothing, stop nothing and see no password.",
+      (context, user) => changeReader(context, user, true),
+    ),
+    "remove-reader": change("USER", "Takes that right away.", (context, user) =>
+      changeReader(context, user, false),
+    ),
+  },
+  examples: { "muster access add-reader helpdesk": "let an account watch the cluster" },
+  exitCodes: { 0: "done on all nodes", 1: "not done on some, or a wrong command line" },
+  usageCode: 1,
+});
 
-Manages who may use the web page and the API, on all cluster nodes.
+function change(
+  args: string,
+  about: string,
+  work: (context: PcsContext, name: string) => Promise<void>,
+): Form {
+  return form({
+    args,
+    about,
+    options: REPORT_OPTIONS,
+    run: ({ _: [name] }) => onAllNodes((context) => work(context, name!)),
+  });
+}
 
-  list            the readers, and the id, user and date of each token
-  revoke          all tokens and page sessions of a user, or one token; the tokens by which the
-                  nodes reach each other stay
-  add-reader      let an existing account outside the group haclient log in and watch the cluster;
-                  it can change nothing, stop nothing and see no password
-  remove-reader   take that right away
-
-Exit code: 0 done on all nodes, 1 not done on some.
-`;
-
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  const [verb = "", ...names] = parseWords(argv, {})._;
-  if (!["list", "revoke", "add-reader", "remove-reader"].includes(verb))
-    throw new UsageError("say list, revoke, add-reader or remove-reader; see --help");
-  if (names.length !== (verb === "list" ? 0 : 1))
-    throw new UsageError(`${verb} takes ${verb === "list" ? "no" : "one"} name; see --help`);
-  const [name = ""] = names;
+function onAllNodes(work: (context: PcsContext) => Promise<void>): Promise<number> {
   return runAsVerb(makeEnvironment(), { out, err: errOut }, async (context) => {
     if (rootPrefix() !== "") context.die("a sandbox has no accounts and no tokens");
     if (!context.env.user.isRoot) context.die("only root can run this command");
-    if (verb === "list") await list(context);
-    else if (verb === "revoke") await revoke(context, name);
-    else await changeReader(context, name, verb === "add-reader");
+    await work(context);
     if (context.report.hasErrors) context.die("Repeat this command when those nodes are in order");
   });
 }
@@ -64,15 +84,18 @@ async function askAll(
 }
 
 async function list(context: PcsContext): Promise<void> {
+  const nodes: object[] = [];
   for (const { node, body } of await askAll(context, "access_list")) {
     const { tokens, readers }: { tokens: ReturnType<TokenStore["list"]>; readers: string[] } =
       JSON.parse(body);
+    nodes.push({ node, readers, tokens });
     const lines = [
       ...readers.map((user) => `reader ${user}`),
       ...tokens.map(({ id, created, user }) => `token ${id}  ${created}  ${user}`),
     ];
     context.print(`${node}:`, ...lines.map((line) => `  ${printable(line)}`));
   }
+  addToResult({ nodes });
 }
 
 async function revoke(context: PcsContext, which: string): Promise<void> {

@@ -1,7 +1,14 @@
 /** `muster agent NAME ACTION`: runs a resource agent as the cluster would, parameters as words. */
 
 import { builtinAgents } from "../../agents/mod.ts";
-import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import {
+  errOut,
+  form,
+  out,
+  ownCommand,
+  runCommand,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
 import type { AgentId } from "../../internal/executor/mod.ts";
 import { nativeAction } from "../../internal/executor/mod.ts";
 import {
@@ -16,30 +23,43 @@ import {
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { runUnit } from "./unit.ts";
 
-const USAGE = `Usage: muster agent STANDARD:[PROVIDER:]TYPE ACTION [PARAMETER=VALUE]...
-       muster agent list [STANDARD[:PROVIDER]]
+export const main = ownCommand({
+  forms: {
+    "": form({
+      args: "AGENT ACTION [PARAMETER=VALUE...]",
+      about: `Runs an agent's action with the parameters given. AGENT is STANDARD:[PROVIDER:]TYPE. The actions are
+start, stop, monitor, meta-data, validate-all, and whatever else the agent knows. A built-in agent is used where
+none of its name is installed. The output is the agent's own, so there is no --json.
 
-Runs an agent's action with the parameters given and exits with the agent's code.
-Actions: start stop monitor meta-data validate-all and whatever else the agent knows.
-A built-in agent is used where none of its name is installed.
-`;
+'muster agent list [STANDARD[:PROVIDER]]' lists the agents.`,
+      choices: { ACTION: ["start", "stop", "monitor", "meta-data", "validate-all"] },
+      isRaw: true,
+      run: ({ _: words }) => runAgent(words),
+    }),
+  },
+  examples: {
+    "muster agent ocf:heartbeat:IPaddr2 monitor ip=192.0.2.10":
+      "see whether this node has an address",
+    "muster agent list ocf": "list the OCF agents",
+  },
+  exitCodes: {
+    0: "success; any other code is the agent's own, unless muster says one of these",
+    1: "an argument is missing",
+    2: "a parameter is not NAME=VALUE",
+    5: "there is no such agent",
+  },
+  usageCode: 1,
+});
 
-export async function main(argv: string[]): Promise<number> {
-  const [name, action, ...pairs] = argv;
-  if (name === undefined || name === "--help" || name === "-h") {
-    out(USAGE);
-    return name === undefined ? 1 : 0;
-  }
+async function runAgent([name, action, ...pairs]: string[]): Promise<number> {
+  if (name === undefined) return (await runCommand("agent", ["--help"])) || 1;
   if (name === "list") return list(action);
   const parts = name.split(":");
   const agent =
     parts.length === 3
       ? { class: parts[0]!, provider: parts[1]!, type: parts[2]! }
       : { class: parts[0]!, provider: null, type: parts[1] ?? "" };
-  if (action === undefined) {
-    errOut(USAGE);
-    return 1;
-  }
+  if (action === undefined) throw new UsageError("ACTION is missing; see --help");
   const odd = pairs.find((pair) => pair.indexOf("=") < 1);
   if (odd !== undefined) {
     errOut(`muster agent: '${odd}' is not a parameter: write NAME=VALUE\n`);

@@ -2,10 +2,13 @@
 import { err, ok, printable, type Result } from "../../internal/base/mod.ts";
 import { mayCheck } from "../../internal/command-support/cluster/mod.ts";
 import {
-  asksForHelp,
-  errOut,
+  complainAs,
+  form,
+  type Given,
+  JSON_OPTION,
   out,
-  parseWords,
+  ownCommand,
+  printJson,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
 import {
@@ -17,50 +20,67 @@ import {
 import { checkTakeOver } from "./take-over.ts";
 import { type Report, reportText } from "./text.ts";
 
-const USAGE = `Usage: muster check [--json] [--quiet] [--timeout SECONDS]
-       muster check --file CIB [--corosync-conf FILE] [--json] [--quiet]
-       muster check --take-over [--json] [--quiet]
-       muster check --acknowledge ID [--reason TEXT] | --unacknowledge ID
-
-Says whether a failover would work. It asks every node, simulates every single failure, and
-changes nothing. Run it as root. It also checks a running Pacemaker cluster, without installation.
-
-  --json                 print the result as JSON
-  --quiet                print nothing if there are no findings
-  --timeout SECONDS      how long a node may take to answer (15, and more for many resources)
-  --file CIB             check this file and ask no node; the variable CIB_file does the same
-  --corosync-conf FILE   the corosync.conf that belongs to that file
-  --take-over            only read this node's files, and name what muster cannot do
-  --acknowledge ID       accept a finding, or all of one kind, for the whole cluster
-  --reason TEXT          why it is accepted
-  --unacknowledge ID     report the finding again
-
-Exit code: 0 no findings or only notices, 1 a warning, 2 a critical finding, 3 no check was possible.
-'muster help check' is the guide, and 'muster help checks' lists every check.
-`;
-
 const OPTIONS = {
-  json: { type: "boolean" },
-  quiet: { type: "boolean" },
-  timeout: { type: "string" },
-  file: { type: "string" },
-  "corosync-conf": { type: "string" },
-  "take-over": { type: "boolean" },
-  acknowledge: { type: "string" },
-  reason: { type: "string" },
-  unacknowledge: { type: "string" },
+  ...JSON_OPTION,
+  quiet: { type: "boolean", description: "print nothing if there are no findings" },
+  timeout: {
+    type: "string",
+    valueHint: "SECONDS",
+    description: "how long a node may take to answer (15, and more for many resources)",
+  },
+  file: {
+    type: "string",
+    valueHint: "CIB",
+    description: "check this file and ask no node; the variable CIB_file does the same",
+  },
+  "corosync-conf": {
+    type: "string",
+    valueHint: "FILE",
+    description: "the corosync.conf that belongs to that file",
+  },
+  "take-over": {
+    type: "boolean",
+    description: "only read this node's files, and name what muster cannot do",
+  },
+  acknowledge: {
+    type: "string",
+    valueHint: "ID",
+    description: "accept a finding, or all of one kind, for the whole cluster",
+  },
+  reason: { type: "string", valueHint: "TEXT", description: "why it is accepted" },
+  unacknowledge: { type: "string", valueHint: "ID", description: "report the finding again" },
 } as const;
 
 const LONGEST_TIMEOUT_S = 600;
 
-type Args = ReturnType<typeof parseWords<typeof OPTIONS>>;
+type Args = Given<typeof OPTIONS>;
 
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  const args = parseWords(argv, OPTIONS);
+export const main = ownCommand({
+  forms: {
+    "": form({
+      about: `Says whether a failover would work. It asks every node, simulates every single failure, and
+changes nothing. Run it as root. It also checks a running Pacemaker cluster, without installation.
+'muster help check' is the guide, and 'muster help checks' lists every check.`,
+      options: OPTIONS,
+      ownsQuiet: true,
+      document: async () => (await import("./schema.ts")).CheckResult,
+      run: check,
+    }),
+  },
+  examples: {
+    "muster check": "find out what a failover lacks",
+    "muster check --acknowledge no-alert --reason 'Nagios watches'": "accept a finding",
+  },
+  exitCodes: {
+    0: "no findings, or only notices",
+    1: "a warning",
+    2: "a critical finding",
+    3: "no check was possible, or a wrong command line",
+  },
+  usageCode: VERDICT_CODES.unknown,
+});
+
+async function check(args: Args): Promise<number> {
   const file = args.file ?? (args["take-over"] ? undefined : process.env["CIB_file"] || undefined);
   refuseMisfits(args, file);
   const id = args.acknowledge ?? args.unacknowledge;
@@ -73,7 +93,7 @@ export async function main(argv: string[]): Promise<number> {
   const checked = args["take-over"] ? checkTakeOver() : await checkAll(args, file);
   if (!checked.ok) return fail(checked.error, args.json === true);
   const { report, text } = checked.value;
-  if (args.json) out(`${JSON.stringify(report)}\n`);
+  if (args.json) printJson(report);
   else if (report.findings.length > 0 || !args.quiet) out(text);
   return VERDICT_CODES[report.verdict];
 }
@@ -82,7 +102,6 @@ function refuseMisfits(args: Args, file: string | undefined): void {
   const refuse = (why: string): never => {
     throw new UsageError(`${why}; see --help`);
   };
-  if (args._.length > 0) refuse(`unexpected argument '${args._[0]}'`);
   const jobs = (["take-over", "acknowledge", "unacknowledge"] as const).filter(
     (name) => args[name] !== undefined,
   );
@@ -138,7 +157,7 @@ async function checkAll(
 }
 
 function fail(why: string, asJson: boolean): number {
-  if (asJson) out(`${JSON.stringify({ verdict: "unknown", error: why })}\n`);
-  errOut(`muster check: ${printable(why)}\n`);
+  if (asJson) printJson({ verdict: "unknown", error: why });
+  complainAs("check", why);
   return VERDICT_CODES.unknown;
 }

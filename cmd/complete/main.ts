@@ -1,8 +1,15 @@
 /** `muster complete`: the completion scripts of bash and zsh ask it what may stand at the cursor. */
 
-import { capturing, out } from "../../internal/command-support/program/mod.ts";
+import {
+  allOptions,
+  argumentPlaces,
+  argumentsOf,
+  optionSpelled,
+  out,
+  visibleForms,
+} from "../../internal/command-support/program/mod.ts";
 import type { NameKind } from "../../internal/pcs/mod.ts";
-import { commands } from "../commands.ts";
+import { declarationOf, ownNames } from "../commands.ts";
 import { namesOf } from "./names.ts";
 
 const USAGE = `Usage: muster complete PROGRAM [WORD...] BEGUN
@@ -10,44 +17,17 @@ const USAGE = `Usage: muster complete PROGRAM [WORD...] BEGUN
 Prints the words that may follow and that start with BEGUN. The shell's completion runs this.
 `;
 
-/** For muster's own commands: the verbs, or the kind of name, that come first. Their options are read from their help. */
-const FIRST_WORDS: Record<string, string[] | NameKind> = {
-  access: ["list", "revoke", "add-reader", "remove-reader"],
-  agent: "agent",
-  alert: ["test"],
-  apply: [],
-  check: [],
-  demo: [],
-  diff: [],
-  drill: "resource",
-  export: [],
-  incident: ["timeline", "changes", "save", "replay"],
-  links: [],
-  logs: "resource",
-  node: ["restore", "can-stop", "recovered"],
-  rolling: ["restart", "reboot", "status", "resume", "cancel"],
-  sandbox: [
-    "up",
-    "exec",
-    "page",
-    "kill",
-    "stop",
-    "boot",
-    "cut",
-    "heal",
-    "pause",
-    "resume",
-    "incident",
-    "down",
-  ],
-  status: [],
-  top: [],
+/** The names that an argument or an option's value stands for. */
+const PLACEHOLDERS: Record<string, NameKind> = {
+  SERVICE: "resource",
+  NODE: "node",
+  PEER: "node",
+  AGENT: "agent",
 };
 
 const OPTION_VALUES: Record<string, NameKind> = {
   "--resource": "resource",
   "--node": "node",
-  "--fence": "node",
 };
 
 /** The shell inserts a word as it is, so none may have a character that it would act on. */
@@ -72,6 +52,7 @@ export async function main(argv: string[]): Promise<number> {
 }
 
 async function wordsAfter(program: string, words: string[], begun: string): Promise<string[]> {
+  if (program === "muster") return ownWords(words, begun);
   const option = words.at(-1) ?? "";
   if (Object.hasOwn(OPTION_VALUES, option)) return namesOf(OPTION_VALUES[option]!, begun);
   if (program === "pcs") {
@@ -81,25 +62,38 @@ async function wordsAfter(program: string, words: string[], begun: string): Prom
     const { verbs, kinds } = await completionAt(words);
     return [...verbs, ...(await Promise.all(kinds.map((kind) => namesOf(kind, begun)))).flat()];
   }
-  return program === "muster" ? ownWords(words, begun) : [];
+  return [];
 }
 
 async function ownWords([command, ...rest]: string[], begun: string): Promise<string[]> {
-  if (command === undefined) return ["help", "--help", "--version", ...Object.keys(FIRST_WORDS)];
+  if (command === undefined) return ["help", "--help", "--version", ...ownNames()];
   if (command === "help")
     return rest.length > 0
       ? []
       : Object.keys((await import("../../internal/command-support/help/mod.ts")).PAGES);
-  if (!Object.hasOwn(FIRST_WORDS, command)) return wordsAfter(command, rest, begun);
-  if (begun.startsWith("-")) return optionsOf(command);
-  const first = FIRST_WORDS[command]!;
-  if (command !== "drill" && rest.some((word) => !word.startsWith("-"))) return [];
-  return typeof first === "string" ? namesOf(first, begun) : first;
-}
-
-async function optionsOf(command: string): Promise<string[]> {
-  const printed = { stdout: "", stderr: "" };
-  const { main: run } = await commands[command]!.load();
-  await capturing(printed, async () => run(["--help"], command));
-  return ["--help", ...(printed.stdout.match(/(?<=^ +|\[|, )--[a-z][a-z-]*/gm) ?? [])];
+  if (!ownNames().includes(command)) return wordsAfter(command, rest, begun);
+  const declared = await declarationOf(command);
+  const given = argumentPlaces(rest, allOptions(declared)).map((at) => rest[at]!);
+  const forms = new Map(visibleForms(declared));
+  const chosen = forms.get(forms.has("") ? "" : (given.shift() ?? ""));
+  if (chosen === undefined) {
+    if (begun.startsWith("-")) return ["--help"];
+    return rest.length === 0 ? [...forms.keys()] : [];
+  }
+  const { options = {}, choices = {} } = chosen;
+  if (begun.startsWith("-")) {
+    const explained = Object.keys(options).filter((name) => options[name]!.description);
+    return ["help", ...explained].map((name) => `--${name}`);
+  }
+  const [, option] = optionSpelled(options, rest.at(-1) ?? "") ?? [];
+  const wanted = argumentsOf(chosen);
+  const next = wanted[given.length] ?? wanted.findLast(({ isRepeated }) => isRepeated);
+  const isValue = option?.type === "string" && option.bare === undefined;
+  const placeholder = (isValue ? option.valueHint : next?.name) ?? "";
+  const offers = placeholder.split("|").map(async (each) => {
+    if (Object.hasOwn(PLACEHOLDERS, each)) return namesOf(PLACEHOLDERS[each]!, begun);
+    // A word in small letters stands for itself.
+    return choices[each] ?? (/^[a-z]+$/.test(each) ? [each] : []);
+  });
+  return (await Promise.all(offers)).flat();
 }

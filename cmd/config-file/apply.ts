@@ -12,13 +12,22 @@ import {
 } from "../../internal/base/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
+  DRY_RUN_OPTION,
   errOut,
   fileErrorText,
+  form,
+  type Given,
   out,
+  ownCommand,
+  printJson,
+  REPORT_OPTIONS,
   readStdinBytes,
   readUserFile,
+  type Schema,
   UsageError,
+  waitOption,
   withClock,
+  YES_OPTION,
 } from "../../internal/command-support/program/mod.ts";
 import { lastLinesOf } from "../../internal/command-support/service-output/mod.ts";
 import {
@@ -37,55 +46,98 @@ import {
   planText,
 } from "../../internal/config-file/mod.ts";
 import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
-import { complain, readArguments } from "./arguments.ts";
-
-const SHARED_USAGE = `  --prune              delete what the file lacks; resources are stopped first
-  --force              override the checks that pcs's --force overrides, such as a missing agent,
-                       and stop or move resources although other planned work is under way
-  --agent-validation   have the agents check all changed parameters, and stop if one objects
-  --json               print the result as JSON
-`;
-
-const APPLY_USAGE = `Usage: muster apply FILE... [OPTIONS]
-
-Shows how FILE differs from the cluster and what the cluster would do, asks, and makes the change.
-FILE is YAML as 'muster export' prints it, or - for standard input. Several files are read as one.
-See 'muster help config-file'.
-
-${SHARED_USAGE}  --yes                do not ask
-  --wait[=SECONDS]     wait until the cluster is idle, and fail if an enabled resource of FILE is down
-  --lift-ban ID,...    agree to lift these bans of a promoted role, which may guard data
-  --drop-fencing       agree that nodes lose their fencing
-  --if-version VERSION apply only if the configuration still has the version that a plan showed
-
-Exit code: 0 applied or nothing to do, 1 error or not confirmed, 3 the configuration has changed
-since the plan.
-`;
-
-const DIFF_USAGE = `Usage: muster diff FILE... [OPTIONS]
-
-Shows what 'muster apply FILE' would change and what the cluster would do. Changes nothing.
-
-${SHARED_USAGE}
-Exit code: 0 no difference, 2 the cluster differs from the file, 1 error. A setting that is not in the file
-counts as a difference only with --prune.
-`;
+import { complain, refuseRemoteCib } from "./arguments.ts";
 
 const DIFF_OPTIONS = {
-  prune: { type: "boolean" },
-  force: { type: "boolean" },
-  "agent-validation": { type: "boolean" },
-  json: { type: "boolean" },
+  prune: {
+    type: "boolean",
+    description: "delete what the file lacks; resources are stopped first",
+  },
+  force: {
+    type: "boolean",
+    description:
+      "override the checks that pcs's --force overrides, such as a missing agent, and stop or move resources although other planned work is under way",
+  },
+  "agent-validation": {
+    type: "boolean",
+    description: "have the agents check all changed parameters, and stop if one objects",
+  },
+  ...REPORT_OPTIONS,
 } as const;
 
 const APPLY_OPTIONS = {
+  ...YES_OPTION,
+  ...DRY_RUN_OPTION,
+  ...waitOption(
+    "0",
+    "wait until the cluster is idle, and fail if an enabled resource of FILE is down",
+  ),
+  "lift-ban": {
+    type: "string",
+    valueHint: "ID,...",
+    description: "agree to lift these bans of a promoted role, which may guard data",
+  },
+  "drop-fencing": { type: "boolean", description: "agree that nodes lose their fencing" },
+  "if-version": {
+    type: "string",
+    valueHint: "VERSION",
+    description: "apply only if the configuration still has the version that a plan showed",
+  },
   ...DIFF_OPTIONS,
-  yes: { type: "boolean" },
-  "lift-ban": { type: "string" },
-  "drop-fencing": { type: "boolean" },
-  wait: { type: "string" },
-  "if-version": { type: "string" },
 } as const;
+
+const document: Schema = async (z) => {
+  const { Applied } = await import("../../internal/status/mod.ts");
+  const failure = z.looseObject({ kind: z.string(), cause: z.string(), next: z.string() });
+  return z.union([
+    Applied.extend({ failure: failure.nullish(), heldBack: z.array(z.string()).optional() }),
+    z.object({ applied: z.literal(false), errors: Applied.shape.warnings }),
+  ]);
+};
+
+export const main = ownCommand({
+  forms: {
+    "": form({
+      args: "FILE...",
+      about: `Shows how FILE differs from the cluster and what the cluster would do, asks, and makes the change.
+FILE is YAML as 'muster export' prints it, or - for standard input. Several files are read as one.
+See 'muster help config-file'.`,
+      options: APPLY_OPTIONS,
+      document,
+      run: (args) => planAndApply(args, args["dry-run"] ? "dry-run" : "apply"),
+    }),
+  },
+  examples: {
+    "muster apply web.yaml": "see the plan, and confirm it",
+    "muster apply web.yaml --yes --wait 60": "in a script, also wait until the services run",
+  },
+  exitCodes: {
+    0: "applied, or nothing to do",
+    1: "an error, not confirmed, or a wrong command line",
+    3: "the configuration has changed since the plan",
+  },
+  usageCode: 1,
+});
+
+export const diff = ownCommand({
+  forms: {
+    "": form({
+      args: "FILE...",
+      about: `Shows what 'muster apply FILE' would change and what the cluster would do. Changes nothing.
+A setting that is not in the file counts as a difference only with --prune.`,
+      options: DIFF_OPTIONS,
+      document,
+      run: (args) => planAndApply(args, "diff"),
+    }),
+  },
+  examples: { "muster diff cluster.yaml --prune --quiet": "notice changes that were made by hand" },
+  exitCodes: {
+    0: "no difference",
+    1: "an error, or a wrong command line",
+    2: "the cluster differs from the file",
+  },
+  usageCode: 1,
+});
 
 const Exit = { ok: 0, error: 1, differs: 2, outdated: 3 } as const;
 
@@ -95,16 +147,12 @@ interface Request extends ApplyOptions {
   version: string | undefined;
 }
 
-export async function main(argv: string[], name: string): Promise<number> {
-  // A bare --wait must not take the file for its value.
-  const words = argv.map((word) => (word === "--wait" ? "--wait=0" : word));
-  const args =
-    name === "diff"
-      ? readArguments(DIFF_USAGE, DIFF_OPTIONS as typeof APPLY_OPTIONS, words)
-      : readArguments(APPLY_USAGE, APPLY_OPTIONS, words);
-  if (args === null) return Exit.ok;
+async function planAndApply(
+  args: Given<typeof DIFF_OPTIONS> & Partial<Given<typeof APPLY_OPTIONS>>,
+  job: "apply" | "dry-run" | "diff",
+): Promise<number> {
+  refuseRemoteCib();
   const paths = [...new Set(args._)];
-  if (paths.length === 0) throw new UsageError("name a file; see --help");
   if (!/^\d{1,7}$/.test(args.wait ?? "0")) throw new UsageError("--wait takes a number of seconds");
   const json = args.json === true;
   const env = makeEnvironment();
@@ -120,7 +168,12 @@ export async function main(argv: string[], name: string): Promise<number> {
     return Exit.error;
   }
   if (!json) out(planText(planned.value.plan).replace(/.+/g, (line) => printable(line)));
-  if (name === "diff") return reportDifference(planned.value.plan, json);
+  if (job !== "apply") {
+    const code = reportDifference(planned.value.plan, json);
+    if (job === "diff") return code;
+    if (!json) out("\nDry run: nothing was done.\n");
+    return planned.value.plan.refusal === null ? Exit.ok : Exit.error;
+  }
   const waitS = args.wait === undefined ? null : Number(args.wait);
   return apply(env, planned.value, {
     yes: args.yes === true,
@@ -173,10 +226,6 @@ function readText(
   } catch (error) {
     return err(fileErrorText(error));
   }
-}
-
-function printJson(result: object): void {
-  out(`${JSON.stringify(result)}\n`);
 }
 
 function reportDifference(plan: Plan, json: boolean): number {

@@ -1,7 +1,15 @@
 import { isIP } from "node:net";
 import { parseCheckTarget } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { out, UsageError } from "../../internal/command-support/program/mod.ts";
+import {
+  addToResult,
+  form,
+  JSON_OPTION,
+  out,
+  ownCommand,
+  runCommand,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
 import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import galera from "../../packaging/docs/examples/galera.yaml" with { type: "text" };
@@ -10,7 +18,7 @@ import nfs from "../../packaging/docs/examples/nfs.yaml" with { type: "text" };
 import openstack from "../../packaging/docs/examples/openstack.yaml" with { type: "text" };
 import postgresql from "../../packaging/docs/examples/postgresql.yaml" with { type: "text" };
 import service from "../../packaging/docs/examples/web-service.yaml" with { type: "text" };
-import { complain, readArguments } from "./arguments.ts";
+import { complain, refuseRemoteCib } from "./arguments.ts";
 
 interface Example {
   text: string;
@@ -98,22 +106,34 @@ const LIST = [...EXAMPLES].map(([name, { about, samples = {}, choices = [] }]) =
   ].join("\n"),
 );
 
-const USAGE = `Usage: muster example NAME address=ADDRESS[/LENGTH][,...] [nodes=NODE,...] [prefix=NAME] [KEY=VALUE]...
+export const main = ownCommand({
+  forms: {
+    "": form({
+      args: "[NAME] [KEY=VALUE...]",
+      about: `Prints a commented file for 'muster apply', with this cluster's nodes and your values. Every example
+takes address=ADDRESS[/LENGTH][,...], nodes=NODE,... and prefix=NAME. A prefix is put before each id, so that a
+further service does not replace an earlier one.
 
-Prints a commented file for 'muster apply', with this cluster's nodes and your values:
+The examples, with their further keys and defaults:
 
-  muster example service unit=nginx address=192.0.2.10 > web.yaml
+${LIST.join("\n")}`,
+      options: JSON_OPTION,
+      choices: { NAME: [...EXAMPLES.keys()] },
+      result: (z) => z.object({ text: z.string().describe("The file, as YAML") }),
+      run: ({ _: words }) =>
+        words.length === 0 ? runCommand("example", ["--help"]) : printExample(words),
+    }),
+  },
+  examples: {
+    "muster example service unit=nginx address=192.0.2.10 > web.yaml":
+      "make the file for a systemd unit with an address",
+  },
+  exitCodes: { 0: "printed", 1: "a wrong command line" },
+  usageCode: 1,
+});
 
-A prefix is put before each id, so that a further service does not replace an earlier one.
-
-The examples, with their keys and defaults:
-${LIST.join("\n")}
-`;
-
-export async function main(argv: string[]): Promise<number> {
-  const args = readArguments(USAGE, {}, argv.length === 0 ? ["--help"] : argv);
-  if (args === null) return 0;
-  const [name = "", ...words] = args._;
+async function printExample([name = "", ...words]: string[]): Promise<number> {
+  refuseRemoteCib();
   const example = EXAMPLES.get(name);
   if (example === undefined)
     throw new UsageError(
@@ -150,7 +170,9 @@ export async function main(argv: string[]): Promise<number> {
   );
   const filled = fillExample(text, { nodes, addresses, replacements, prefix, check, isFast });
   if (!filled.ok) throw new UsageError(filled.error);
-  out(example.adapt?.(filled.value, nodes, values) ?? filled.value);
+  const file = example.adapt?.(filled.value, nodes, values) ?? filled.value;
+  addToResult({ text: file });
+  out(file);
   if (check === undefined && choices.includes("check")) complain(WITHOUT_CHECK);
   if (isFast) complain(FAST);
   const taken = exampleIds(filled.value).filter((id) => configuration?.byId(id));

@@ -1,34 +1,51 @@
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { out, UsageError } from "../../internal/command-support/program/mod.ts";
+import {
+  form,
+  type Given,
+  JSON_OPTION,
+  out,
+  ownCommand,
+  printJson,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
 import { exportCluster, jsonSchema } from "../../internal/config-file/mod.ts";
-import { complain, readArguments } from "./arguments.ts";
-
-const USAGE = `Usage: muster export [--with-state] [--json] [--schema]
-
-Prints the cluster's configuration as YAML, for 'muster apply'. Secrets are replaced by references
-to variables. 'muster help config-file' describes the format.
-
-  --with-state   also standby, maintenance, moves, bans, disabled resources, and what agents wrote
-  --json         print JSON instead of YAML
-  --schema       print the JSON Schema of the format, for editors
-`;
+import { complain, refuseRemoteCib } from "./arguments.ts";
 
 const OPTIONS = {
-  "with-state": { type: "boolean" },
-  json: { type: "boolean" },
-  schema: { type: "boolean" },
+  "with-state": {
+    type: "boolean",
+    description:
+      "also standby, maintenance, moves, bans, disabled resources, and what agents wrote",
+  },
+  ...JSON_OPTION,
+  schema: { type: "boolean", description: "print the JSON Schema of the format, for editors" },
 } as const;
 
 /** Pieces of operational state that the note about them names. */
 const NAMED_STATE = 10;
 
-export async function main(argv: string[]): Promise<number> {
-  const args = readArguments(USAGE, OPTIONS, argv);
-  if (args === null) return 0;
+export const main = ownCommand({
+  forms: {
+    "": form({
+      about: `Prints the cluster's configuration as YAML, for 'muster apply'. Secrets are replaced by references
+to variables. 'muster help config-file' describes the format.`,
+      options: OPTIONS,
+      document: (z) => z.fromJSONSchema({ ...jsonSchema() }),
+      ignoresSurplus: true,
+      run: printCluster,
+    }),
+  },
+  examples: { "muster export > cluster.yaml": "keep the configuration in a file" },
+  exitCodes: { 0: "printed", 1: "an error, or a wrong command line" },
+  usageCode: 1,
+});
+
+async function printCluster(args: Given<typeof OPTIONS>): Promise<number> {
+  refuseRemoteCib();
   if (args._.length > 0)
     throw new UsageError(`this command takes no file name; write 'muster export > ${args._[0]}'`);
   if (args.schema) {
-    out(`${JSON.stringify(jsonSchema(), null, 2)}\n`);
+    printJson(jsonSchema(), 2);
     return 0;
   }
   const env = makeEnvironment();
@@ -38,7 +55,8 @@ export async function main(argv: string[]): Promise<number> {
     return 1;
   }
   const { data, text, leftOut } = exported.value;
-  out(args.json ? `${JSON.stringify(data, null, 2)}\n` : text);
+  if (args.json) printJson(data, 2);
+  else out(text);
   if (await env.cib.hidesConfiguration?.())
     complain("Warning: The ACLs hide a part of the configuration from you, so the file lacks it.");
   if (leftOut.length > 0) {

@@ -1,38 +1,41 @@
 import { realpathSync } from "node:fs";
 import { relative } from "node:path";
 import {
-  asksForHelp,
   errOut,
+  form,
   out,
-  parseWords,
+  ownCommand,
+  STEP_OPTIONS,
+  UsageError,
 } from "../../internal/command-support/program/mod.ts";
 import { serve } from "./server.ts";
 import { Stage } from "./stage.ts";
 import { play } from "./story.ts";
 
-const USAGE = `muster demo: a cluster of three nodes on this machine keeps a web server running
+export const main = ownCommand({
+  forms: {
+    "": form({
+      about: `A cluster of three nodes on this machine keeps a web server running. It needs no root, takes under a
+minute and leaves nothing behind.`,
+      options: STEP_OPTIONS,
+      // The demo's web server is this command too.
+      ignoresSurplus: true,
+      run: ({ _: words }) => demo(words),
+    }),
+  },
+  examples: { "muster demo": "watch three failovers" },
+  exitCodes: { 0: "passed", 1: "failed, or a wrong command line" },
+  usageCode: 1,
+});
 
-Usage: muster demo
-
-It needs no root, takes under a minute and leaves nothing behind.
-`;
-
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  const [verb, address, port] = parseWords(argv, {})._;
+async function demo([verb, address, port]: string[]): Promise<number> {
   const node = process.env["MUSTER_SANDBOX_NODE"];
   if (verb === "serve" && node && address) return serve(node, address, Number(port));
-  if (verb !== undefined) {
-    errOut(USAGE);
-    return 1;
-  }
+  if (verb !== undefined) throw new UsageError(`unexpected argument '${verb}'; see --help`);
   try {
     const sentence = await inSandbox();
     out(`\nThe demo has passed.\n\n${sentence}\n\n`);
-    out(`Next, a cluster of your own to try things on:  ${ownCommand()} sandbox up\n`);
+    out(`Next, a cluster of your own to try things on:  ${typedName()} sandbox up\n`);
     return 0;
   } catch (error) {
     errOut(`\nmuster demo: ${(error as Error).message}\nThe demo has FAILED.\n`);
@@ -55,7 +58,7 @@ async function inSandbox(): Promise<string> {
 }
 
 /** This program as the user can type it. */
-function ownCommand(): string {
+function typedName(): string {
   const found = Bun.which("muster");
   if (found !== null && realpathSync(found) === process.execPath) return "muster";
   const near = relative(process.cwd(), process.execPath);

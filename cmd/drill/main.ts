@@ -1,15 +1,18 @@
 import { constants } from "node:os";
-import { printable } from "../../internal/base/mod.ts";
 import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { look, showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import {
+  addToResult,
   ask,
-  asksForHelp,
-  errOut,
-  out,
-  parseWords,
+  complainAs,
+  form,
+  type Given,
+  JOB_OPTIONS,
+  noteError,
+  ownCommand,
   UsageError,
+  waitOption,
 } from "../../internal/command-support/program/mod.ts";
 import { runJob } from "../../internal/command-support/setup/mod.ts";
 import { DrillFailure, type Plan, planDrill, runDrill } from "../../internal/drill/mod.ts";
@@ -18,32 +21,21 @@ import { NO_CLUSTER, type Snapshot } from "../../internal/work/mod.ts";
 import { liveSite, print } from "./site.ts";
 import { watchdogDrill } from "./watchdog.ts";
 
-const USAGE = `Usage: muster drill [SERVICE...] [--yes | --dry-run]
-       muster drill --fence NODE [--prove-watchdog] [--yes | --dry-run]
-
-Proves that failover works. It moves each service, or those named, to each node that may get it and
-back, and measures each outage. It shows its plan and asks first, stops at the first failure, and
-leaves no constraint behind. The services are really interrupted. It refuses while a replica is not in
-sync, other planned work is under way, or the check objects to a step. It passes only if the services
-keep running on each node, and the cluster ends as healthy as before.
-
-  --fence NODE   really fence this node instead, and watch the others take over
-  --prove-watchdog
-                 with --fence: stop the node in order, let its watchdog RESET it, and time that
-  --wait SECONDS how long the cluster may take to recover from a step (120; with --fence, 900);
-                 without it, the drill does not wait for a node that its fencing leaves off
-  --yes          do not ask
-  --dry-run      only show the plan
-
-Exit code: 0 passed, 1 failed, 2 not started.
-`;
-
 const OPTIONS = {
-  fence: { type: "string" },
-  "prove-watchdog": { type: "boolean" },
-  wait: { type: "string" },
-  yes: { type: "boolean" },
-  "dry-run": { type: "boolean" },
+  fence: {
+    type: "string",
+    valueHint: "NODE",
+    description: "really fence this node instead, and watch the others take over",
+  },
+  "prove-watchdog": {
+    type: "boolean",
+    description: "with --fence: stop the node in order, let its watchdog RESET it, and time that",
+  },
+  ...waitOption(
+    "900",
+    "how long the cluster may take to recover from a step (120; with --fence or without a number, 900); without it, the drill does not wait for a node that its fencing leaves off",
+  ),
+  ...JOB_OPTIONS,
 } as const;
 
 const [PASSED, FAILED, NOT_STARTED] = [0, 1, 2];
@@ -52,12 +44,32 @@ const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 const BUSY_MS = 30_000;
 const LONGEST_WAIT_MS = 3_600_000;
 
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  const options = parseWords(argv, OPTIONS);
+export const main = ownCommand({
+  forms: {
+    "": form({
+      args: "[SERVICE...]",
+      about: `Proves that failover works. It moves each service, or those named, to each node that may get it and
+back, and measures each outage. It shows its plan and asks first, stops at the first failure, and
+leaves no constraint behind. The services are really interrupted. It refuses while a replica is not in
+sync, other planned work is under way, or the check objects to a step. It passes only if the services
+keep running on each node, and the cluster ends as healthy as before.`,
+      options: OPTIONS,
+      result: async (z) => {
+        const { Downtime } = await import("../../internal/status/mod.ts");
+        return z.object({ plan: z.array(z.string()), outages: z.array(Downtime) });
+      },
+      run: drill,
+    }),
+  },
+  examples: {
+    "muster drill web": "move one service to each node and back",
+    "muster drill --fence node2 --dry-run": "see what the fencing of a node would do",
+  },
+  exitCodes: { 0: "passed", 1: "failed", 2: "not started, or a wrong command line" },
+  usageCode: NOT_STARTED,
+});
+
+async function drill(options: Given<typeof OPTIONS>): Promise<number> {
   const { fence, wait, yes, "dry-run": dryRun, _: names } = options;
   if (fence !== undefined && names.length > 0)
     throw new UsageError("--fence takes one node and no service; see --help");
@@ -79,6 +91,7 @@ export async function main(argv: string[]): Promise<number> {
     const plan = planDrill(before, { names, fence, recoveryMs });
     if (!plan.ok) throw new DrillFailure(plan.error);
     print(...plan.value.lines);
+    addToResult({ plan: plan.value.lines, outages: [] });
     if (plan.value.steps.length === 0)
       throw new DrillFailure("there is no service that the drill could move");
     if (dryRun) return PASSED;
@@ -91,7 +104,7 @@ export async function main(argv: string[]): Promise<number> {
 }
 
 function notStarted(why: string): number {
-  errOut(`muster drill: not started: ${printable(why)}\n`);
+  complainAs("drill", `not started: ${why}`);
   return NOT_STARTED;
 }
 
@@ -136,6 +149,7 @@ async function carryOut(before: Snapshot, plan: Plan): Promise<number> {
     return PASSED;
   } catch (error) {
     if (!(error instanceof DrillFailure)) throw error;
+    noteError(signal === undefined ? error.message : "interrupted");
     print(
       signal === undefined ? `The drill FAILED: ${error.message}` : "The drill was interrupted.",
       "The cluster places the services by its own rules again. 'muster status' shows where they run, and what to do.",

@@ -4,10 +4,12 @@ import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { readLogs } from "../../internal/command-support/incident/mod.ts";
 import { liveCib } from "../../internal/command-support/pcs/mod.ts";
-import { out, thisRunner } from "../../internal/command-support/program/mod.ts";
+import { addToResult, out, thisRunner } from "../../internal/command-support/program/mod.ts";
 import type { DrillSite } from "../../internal/drill/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import { absencesSince, downtimeText } from "../../internal/timeline/mod.ts";
+
+type Downtime = ReturnType<typeof absencesSince>[number];
 
 /** The engine writes its log in the background. */
 const LOG_DELAY_MS = 200;
@@ -19,6 +21,7 @@ export function print(...lines: string[]): void {
 }
 
 export function liveSite(self: string, isInterrupted: () => boolean): DrillSite {
+  const outages: Downtime[] = [];
   return {
     ...LIVE_SITE,
     ...thisRunner(isInterrupted),
@@ -34,13 +37,16 @@ export function liveSite(self: string, isInterrupted: () => boolean): DrillSite 
       return answer.ok ? null : answer.error.message;
     },
     print,
-    printOutages: (begunMs, fenced) => printOutages(self, begunMs, fenced),
+    async printOutages(begunMs, fenced) {
+      outages.push(...(await printOutages(self, begunMs, fenced)));
+      addToResult({ outages });
+    },
     showingProgress,
   };
 }
 
 /** Prints the outages that began with a step, as this node's log shows them. */
-async function printOutages(self: string, begunMs: number, fenced?: string): Promise<void> {
+async function printOutages(self: string, begunMs: number, fenced?: string): Promise<Downtime[]> {
   await Bun.sleep(LOG_DELAY_MS);
   const logged = await readLogs(self, begunMs);
   // A node that reboots at once leaves no trace of its silence. Its outage then counts from the request.
@@ -48,9 +54,11 @@ async function printOutages(self: string, begunMs: number, fenced?: string): Pro
     if (loss.node === fenced && loss.atMs >= begunMs && loss.silentMs === loss.atMs)
       loss.silentMs = begunMs;
   const sinceMs = begunMs - (fenced === undefined ? 0 : SILENCE_ERROR_MS);
+  const absences = logged === null ? [] : absencesSince(logged.facts, sinceMs);
   const texts =
     logged === null
       ? ["the outage was not measured: pacemaker.log cannot be read"]
-      : absencesSince(logged.facts, sinceMs).map(downtimeText);
+      : absences.map(downtimeText);
   print(...(texts.length > 0 ? texts : ["no service was down"]).map((text) => `  ${text}`));
+  return absences;
 }

@@ -1,4 +1,3 @@
-import { isatty } from "node:tty";
 import { ALIASES, GUIDES, PAGES, REFERENCE } from "../../internal/command-support/help/mod.ts";
 import { type Command, errOut, out } from "../../internal/command-support/program/mod.ts";
 import { commands } from "../commands.ts";
@@ -67,13 +66,9 @@ function commandList(wanted: "own" | "program" | "internal"): string {
     .join("");
 }
 
-/** `muster --help`. Scripts read the list of commands from it, so only a terminal gets the short form. */
+/** `muster --help`. It fits on a screen of 24 lines. */
 export function usage(): number {
-  out(
-    isatty(1)
-      ? `${firstSteps()}\n'muster help' lists all commands and the topics of the manual.\n`
-      : overview(),
-  );
+  out(`${firstSteps()}\n'muster help' lists all commands and the manual's topics.\n`);
   return 0;
 }
 
@@ -85,7 +80,7 @@ Usage: muster COMMAND [ARGUMENTS]
 If you are new to it:
 ${row("muster demo", "watch a cluster on this machine survive three faults")}\
 ${row("muster help concepts", "learn how a cluster works")}\
-${row("muster init NODE...", "make a cluster of your servers ('muster help install')")}\
+${row("muster init NODE...", "make a cluster of your servers; see 'help install'")}\
 ${row("muster example", "print a first service for 'muster apply'")}
 On a cluster:
 ${row("muster status", "is all well, and what happened last night?")}\
@@ -93,7 +88,7 @@ ${row("muster check", "would failover work?")}\
 ${row("muster drill", "prove it: move each service, or fence a node")}\
 ${row("muster apply FILE", "make the configuration agree with a YAML file")}\
 ${row("muster rolling reboot", "patch and reboot one node after the other")}\
-${row("pcs --help", "change the cluster; add --dry-run to see the effect first")}`;
+${row("pcs --help", "all other changes; --dry-run shows the effect first")}`;
 }
 
 function overview(): string {

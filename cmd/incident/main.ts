@@ -10,10 +10,12 @@ import {
   saveIncident,
 } from "../../internal/command-support/incident/mod.ts";
 import {
-  asksForHelp,
-  errOut,
+  form,
+  type Given,
+  JSON_OPTION,
   out,
-  parseWords,
+  ownCommand,
+  printJson,
 } from "../../internal/command-support/program/mod.ts";
 import { lastLines } from "../../internal/command-support/service-output/mod.ts";
 import { say } from "../../internal/messages/mod.ts";
@@ -27,39 +29,94 @@ import {
 } from "../../internal/timeline/mod.ts";
 import { replay } from "./replay.ts";
 
-const USAGE = `muster incident: what happened, in one file
-
-Usage: muster incident COMMAND
-
-  timeline       which service was down, when and why, from this node's files; then every event
-  changes        who changed the configuration, corosync.conf or a key, with the checkpoint from before
-  save FILE      packs configuration history, scheduler inputs, and membership and operation events of
-                 this node and of all others that answer (through pcsd). It says which kinds of
-                 secrets it removed, and which older files it left out to limit the size.
-  replay FILE    shows the outages and the timeline, decides every transition again with its reasons,
-                 and compares it with what was done. Exit code 1 if a transition differs.
-  part [NAME]    this node's own part, as JSON; what pcsd gives to the others
-
-  --brief        timeline, replay: only the outages
-  --json         timeline, changes, replay: the same as JSON
-  --hours N      timeline: how far back (24); changes: the same (all)
-  --period A-B   part: only the documents of this time, in milliseconds since 1970
-
-In a sandbox 'muster sandbox incident FILE' saves what all its nodes know.
-`;
-
-const OPTIONS = {
+/** Every verb accepts all of these, as it always has. Each explains those that it uses. */
+const ACCEPTED = {
   brief: { type: "boolean" },
   json: { type: "boolean" },
   hours: { type: "string" },
   period: { type: "string" },
 } as const;
 
-interface Options {
-  brief: boolean | undefined;
-  json: boolean | undefined;
-  hours: string | undefined;
-}
+const BRIEF = { brief: { type: "boolean", description: "only the outages" } } as const;
+
+type Options = Given<typeof ACCEPTED>;
+
+export const main = ownCommand({
+  about: "In a sandbox, 'muster sandbox incident FILE' saves what all its nodes know.",
+  forms: {
+    timeline: form({
+      about:
+        "Shows which service was down, when and why, from this node's files; then every event.",
+      options: {
+        ...ACCEPTED,
+        ...BRIEF,
+        hours: { type: "string", valueHint: "N", description: "how far back (24)" },
+        ...JSON_OPTION,
+      },
+      document: async () => (await import("../../internal/status/mod.ts")).Timeline,
+      run: showTimeline,
+    }),
+    changes: form({
+      about:
+        "Shows who changed the configuration, corosync.conf or a key, with the checkpoint from before.",
+      options: {
+        ...ACCEPTED,
+        hours: { type: "string", valueHint: "N", description: "how far back (all)" },
+        ...JSON_OPTION,
+      },
+      document: (z) => {
+        const [text, some] = [z.string(), z.string().nullable()];
+        const change = { atMs: z.number(), of: text, author: some, checkpoint: some, text };
+        return z.object({ changes: z.array(z.object(change)) });
+      },
+      run: showChanges,
+    }),
+    save: form({
+      args: "FILE",
+      ignoresSurplus: true,
+      about: `Packs configuration history, scheduler inputs, and membership and operation events of this node and
+of all others that answer (through pcsd). It says which kinds of secrets it removed, and which older files it left
+out to limit the size.`,
+      options: { ...ACCEPTED, ...JSON_OPTION },
+      run: async ({ _: [path] }) => print(await saveIncident(path!, allParts(await ownPart()))),
+    }),
+    replay: form({
+      args: "FILE",
+      ignoresSurplus: true,
+      about: `Shows the outages and the timeline, decides every transition again with its reasons, and compares it
+with what was done.`,
+      options: { ...ACCEPTED, ...BRIEF, ...JSON_OPTION },
+      document: async (z) => {
+        const { Timeline } = await import("../../internal/status/mod.ts");
+        return Timeline.extend({
+          missing: z.array(z.object({ node: z.string(), why: z.string() })),
+        });
+      },
+      run: (given) => showReplay(given._[0]!, given),
+    }),
+    part: form({
+      args: "[NAME]",
+      ignoresSurplus: true,
+      about: "Prints this node's own part, as JSON. This is what pcsd gives to the others.",
+      options: {
+        ...ACCEPTED,
+        period: {
+          type: "string",
+          valueHint: "A-B",
+          description: "only the documents of this time, in milliseconds since 1970",
+        },
+      },
+      run: ({ _: [name], period }) => showPart(name, period),
+    }),
+  },
+  examples: {
+    "muster incident timeline --brief": "see the outages of the last 24 hours",
+    "muster incident save night.incident": "keep all that the nodes know",
+  },
+  exitCodes: { 0: "done", 1: "a replayed transition differs, an error, or a wrong command line" },
+  usageCode: 1,
+  refusal: (error) => (error instanceof IncidentError ? error.message : null),
+});
 
 function print(lines: string[]): void {
   out(`${lines.map((line) => printable(line)).join("\n")}\n`);
@@ -75,7 +132,7 @@ async function showChanges({ json, hours }: Options): Promise<void> {
   const sinceMs = hours === undefined ? 0 : hoursAgo(hours);
   const facts = factsOf([{ ...(await ownPart(undefined, sinceMs)), inputs: [] }], Date.now());
   const changes = changeHistory(facts).filter(({ atMs }) => atMs >= sinceMs);
-  if (json) return out(`${JSON.stringify({ changes })}\n`);
+  if (json) return printJson({ changes });
   const lines = changes.map(
     ({ atMs, text, checkpoint }) =>
       `${stamp(atMs, facts.clock).slice(0, 19)}  ${text}${checkpoint === null ? "" : ` [before: checkpoint ${checkpoint}]`}`,
@@ -92,7 +149,7 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
   );
   if ((await engineName()) === null) facts.remarks.push(say("not-running-here"));
   const timeline = timelineOf(facts, sinceMs);
-  if (json) return out(`${JSON.stringify(timeline)}\n`);
+  if (json) return printJson(timeline);
   print(outageLines(timeline, nowMs));
   const failures = facts.operations
     .filter(({ phase, atMs }) => phase === "failed" && atMs >= sinceMs)
@@ -110,7 +167,7 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
 async function showReplay(path: string, { brief, json }: Options): Promise<number> {
   const incident = await readIncident(path);
   const { lines, timeline, same } = replay(incident, brief);
-  if (json) out(`${JSON.stringify({ ...timeline, missing: incident.missing })}\n`);
+  if (json) printJson({ ...timeline, missing: incident.missing });
   else print(lines);
   return same ? 0 : 1;
 }
@@ -121,31 +178,4 @@ async function showPart(name: string | undefined, period: string | undefined): P
   const [fromMs, toMs] = period?.split("-").map(Number) ?? [];
   for (const piece of partJson(await ownPart(name, fromMs, toMs))) out(piece);
   out("\n");
-}
-
-async function run(args: string[]): Promise<number> {
-  const values = parseWords(asksForHelp(args) ? ["help"] : args, OPTIONS);
-  const [verb, word] = values._;
-  if (verb === "help") out(USAGE);
-  else if (verb === "replay" && word !== undefined) return showReplay(word, values);
-  else if (verb === "save" && word !== undefined)
-    print(await saveIncident(word, allParts(await ownPart())));
-  else if (verb === "timeline" && word === undefined) await showTimeline(values);
-  else if (verb === "changes" && word === undefined) await showChanges(values);
-  else if (verb === "part") await showPart(word, values.period);
-  else {
-    errOut(USAGE);
-    return 1;
-  }
-  return 0;
-}
-
-export async function main(argv: string[]): Promise<number> {
-  try {
-    return await run(argv);
-  } catch (error) {
-    if (!(error instanceof IncidentError)) throw error;
-    errOut(`muster incident: ${error.message}\n`);
-    return 1;
-  }
 }

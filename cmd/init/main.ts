@@ -3,9 +3,11 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
-  asksForHelp,
   errOut,
+  form,
+  type Given,
   out,
+  ownCommand,
   runCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
@@ -31,19 +33,40 @@ import {
 } from "../../internal/init/mod.ts";
 import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
 import { timeWatchdogs } from "./watchdogs.ts";
-import { readWishes, USAGE } from "./wishes.ts";
+import { OPTIONS, readWishes } from "./wishes.ts";
 
 const ATTEMPT_FILE = "/var/lib/pcsd/muster-init.json";
 const AGAIN = "Run 'muster init' again on this machine to finish the cluster.";
 
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
+export const main = ownCommand({
+  forms: {
+    "": form({
+      args: "[NAME[=ADDRESS[,ADDRESS]]...]",
+      about: `Makes a cluster, with fencing, of machines that have muster and the same password for hacluster.
+Run it as root on one of them. It examines all machines before it changes anything, never
+overwrites a cluster, and finishes an interrupted run. For that reason it asks only at a terminal, and
+goes ahead in a script. See 'muster help install'.
+
+Without --disk or --fence, the nodes fence by watchdog, which needs three nodes or an arbitrator.`,
+      options: OPTIONS,
+      run: init,
+    }),
+  },
+  examples: {
+    "muster init node1 node2 node3": "three nodes that fence by watchdog",
+    "muster init node1 node2 --arbitrator node3 --dry-run": "print the pcs commands for a pair",
+  },
+  exitCodes: {
+    0: "the cluster runs",
+    1: "failed, refused, a critical finding at the end, or a wrong command line",
+  },
+  usageCode: 1,
+});
+
+async function init(options: Given<typeof OPTIONS>): Promise<number> {
   const env = makeEnvironment();
-  const asks = env.user.atTerminal && !argv.includes("--yes");
-  const { wishes: asked, options } = readWishes(argv, (prompt) => (asks ? env.ask(prompt) : null));
+  const asks = env.user.atTerminal && !options.yes;
+  const asked = readWishes(options, (prompt) => (asks ? env.ask(prompt) : null));
   const isDry = options["dry-run"] === true;
   const misfits = [...wishProblems(asked)];
   if (misfits.length > 0) return refuse("init", misfits);

@@ -1,60 +1,57 @@
 /** Reads the command line of `muster init`, and asks at a terminal for what it lacks. */
 
 import { isIP } from "node:net";
-import { parseArgs } from "node:util";
-import { UsageError } from "../../internal/command-support/program/mod.ts";
-import { machineOf } from "../../internal/command-support/setup/mod.ts";
+import { type Given, JOB_OPTIONS, UsageError } from "../../internal/command-support/program/mod.ts";
+import { machineOf, PASSWORD_OPTION } from "../../internal/command-support/setup/mod.ts";
 import type { Fencing, Wishes } from "../../internal/init/mod.ts";
 import { devicesProblem } from "../../internal/sbd/mod.ts";
 
-export const USAGE = `Usage: muster init NODE[=ADDRESS[,ADDRESS]]... [OPTIONS]
-
-Makes a cluster, with fencing, of machines that have muster and the same password for hacluster.
-Run it as root on one of them. It examines all machines before it changes anything, never
-overwrites a cluster, and finishes an interrupted run. See 'muster help install'.
-
-  --name NAME             the cluster's name (by default, after the first node)
-  --arbitrator HOST       a third machine that gives a pair its third vote
-  --disk PATH             fence through this empty shared disk; up to three times
-  --fence 'AGENT NAME=VALUE...'
-                          fence through this device; once for each device
-  --watchdog PATH         another watchdog than /dev/watchdog
-  --prove-watchdogs       let each watchdog RESET its machine once, this one too, and time that
-  --no-fencing            for tests only: services can then run twice
-  --password-file FILE    hacluster's password; without it, from the terminal or standard input
-  --dry-run               examine the machines and print the pcs commands
-  --yes                   do not ask at a terminal
-
-Without --disk or --fence, the nodes fence by watchdog, which needs three nodes or an arbitrator.
-`;
-
-/** Node's parser, because citty keeps only one value of a repeated option. */
-const OPTIONS = {
-  name: { type: "string" },
-  arbitrator: { type: "string" },
-  disk: { type: "string", multiple: true },
-  fence: { type: "string", multiple: true },
-  watchdog: { type: "string" },
-  "prove-watchdogs": { type: "boolean" },
-  "no-fencing": { type: "boolean" },
-  "password-file": { type: "string" },
-  "dry-run": { type: "boolean" },
-  yes: { type: "boolean" },
+export const OPTIONS = {
+  name: {
+    type: "string",
+    valueHint: "NAME",
+    description: "the cluster's name (by default, after the first node)",
+  },
+  arbitrator: {
+    type: "string",
+    valueHint: "HOST",
+    description: "a third machine that gives a pair its third vote",
+  },
+  disk: {
+    type: "string",
+    valueHint: "PATH",
+    multiple: true,
+    description: "fence through this empty shared disk; up to three times",
+  },
+  fence: {
+    type: "string",
+    valueHint: "'AGENT NAME=VALUE...'",
+    multiple: true,
+    description: "fence through this device; once for each device",
+  },
+  watchdog: {
+    type: "string",
+    valueHint: "PATH",
+    description: "another watchdog than /dev/watchdog",
+  },
+  "prove-watchdogs": {
+    type: "boolean",
+    description: "let each watchdog RESET its machine once, this one too, and time that",
+  },
+  "no-fencing": { type: "boolean", description: "for tests only: services can then run twice" },
+  ...PASSWORD_OPTION,
+  ...JOB_OPTIONS,
 } as const;
 
-type Parsed = ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>>;
-type Options = Parsed["values"];
+type Options = Given<typeof OPTIONS>;
 
 const PAIR_QUESTION = `A pair needs one of these to fence: the name of a third machine as arbitrator, the path of a
 shared disk, or a fence agent with its parameters: `;
 
-export function readWishes(
-  args: string[],
-  ask: (prompt: string) => string | null,
-): { wishes: Wishes; options: Options } {
-  const { values: options, positionals } = parse(args);
+export function readWishes(given: Options, ask: (prompt: string) => string | null): Wishes {
+  const options = { ...given };
   const names =
-    positionals.length > 0 ? positionals : (ask("The names of all nodes: ")?.match(/\S+/g) ?? []);
+    options._.length > 0 ? options._ : (ask("The names of all nodes: ")?.match(/\S+/g) ?? []);
   if (names.length === 0) throw new UsageError("name the nodes; see --help");
   const nodes = names.map(machineOf);
   if (nodes.length === 2 && !options.arbitrator && fencingOf(options).kind === "watchdog") {
@@ -80,27 +77,7 @@ export function readWishes(
     : arbitrator
       ? machineOf(arbitrator)
       : null;
-  return {
-    options,
-    wishes: {
-      name,
-      nodes,
-      arbitrator: third,
-      fencing: fencingOf(options),
-      watchdog,
-      provesWatchdogs,
-    },
-  };
-}
-
-function parse(args: string[]): Parsed {
-  try {
-    return parseArgs({ args, options: OPTIONS, allowPositionals: true });
-  } catch (error) {
-    throw new UsageError(
-      `${(error as Error).message.split(/\.\s/)[0]!.replace(/^./, (first) => first.toLowerCase())}; see --help`,
-    );
-  }
+  return { name, nodes, arbitrator: third, fencing: fencingOf(options), watchdog, provesWatchdogs };
 }
 
 function fencingOf({ disk, fence, "no-fencing": none }: Options): Fencing {

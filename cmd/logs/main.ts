@@ -2,10 +2,14 @@ import { Limits, printable } from "../../internal/base/mod.ts";
 import { liveSource } from "../../internal/command-support/check/mod.ts";
 import { now } from "../../internal/command-support/cluster/mod.ts";
 import {
-  asksForHelp,
+  addToResult,
   errOut,
+  form,
+  type Given,
+  JSON_OPTION,
   out,
-  parseWords,
+  ownCommand,
+  printJson,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
 import {
@@ -17,22 +21,21 @@ import { primitivesNamed } from "../../internal/forecast/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import type { ServiceOutput } from "../../internal/status/mod.ts";
 
-const USAGE = `Usage: muster logs NAME [--follow] [--lines N] [--node NODE]
-
-Shows what a resource, group or clone has printed on all nodes, in time order: the journal of a
-unit, the output of a program under ocf:muster:process, and the errors of an agent. It needs root.
-
-  -f, --follow     keeps showing new lines, until Ctrl-C
-  -n, --lines N    how many of the last lines to show (50; at most ${Limits.outputLines})
-  --node NODE      only those of this node
-
-Exit code: 0, or 1 after an error or if a node's lines cannot be read.
-`;
-
 const OPTIONS = {
-  follow: { type: "boolean", alias: "f" },
-  lines: { type: "string", alias: "n" },
-  node: { type: "string" },
+  follow: {
+    type: "boolean",
+    alias: "f",
+    description: "keep showing new lines, until Ctrl-C; with --json, each is a line of JSON",
+  },
+  lines: {
+    type: "string",
+    alias: "n",
+    valueHint: "N",
+    default: "50",
+    description: `how many of the last lines to show (50; at most ${Limits.outputLines})`,
+  },
+  node: { type: "string", valueHint: "NODE", description: "only those of this node" },
+  ...JSON_OPTION,
 } as const;
 const POLL_MS = 2_000;
 
@@ -67,10 +70,21 @@ class NodeReader {
   }
 }
 
-async function showNew(readers: NodeReader[], most: number): Promise<number> {
-  const lines = (await Promise.all(readers.map((reader) => reader.next()))).flat();
-  for (const { atMs, node, resource, text } of lines.sort((a, b) => a.atMs - b.atMs).slice(-most))
-    out(`${lineText(atMs, `${node} ${resource}: ${text}`)}\n`);
+async function showNew(
+  readers: NodeReader[],
+  most: number,
+  { json, follow }: Given<typeof OPTIONS>,
+): Promise<number> {
+  const lines = (await Promise.all(readers.map((reader) => reader.next())))
+    .flat()
+    .sort((a, b) => a.atMs - b.atMs)
+    .slice(-most)
+    .map(({ atMs, node, resource, text }) => ({ atMs, node, resource, text }));
+  if (json && follow) for (const line of lines) printJson(line);
+  else if (json) addToResult({ lines });
+  else
+    for (const { atMs, node, resource, text } of lines)
+      out(`${lineText(atMs, `${node} ${resource}: ${text}`)}\n`);
   return lines.length;
 }
 
@@ -92,15 +106,28 @@ async function nodesFor(
   return { nodes: only === undefined ? nodes : [only], self: source.value.self };
 }
 
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  const { follow, lines = "50", node: only, _: words } = parseWords(argv, OPTIONS);
-  const [resource, most] = [words[0], Number(lines)];
-  if (resource === undefined || words.length > 1)
-    throw new UsageError("name one resource, group or clone; see --help");
+export const main = ownCommand({
+  forms: {
+    "": form({
+      args: "SERVICE",
+      about: `Shows what a resource, group or clone has printed on all nodes, in time order: the journal of a
+unit, the output of a program under ocf:muster:process, and the errors of an agent. It needs root.`,
+      options: OPTIONS,
+      result: (z) => {
+        const line = { atMs: z.number(), node: z.string(), resource: z.string(), text: z.string() };
+        return z.object({ lines: z.array(z.object(line)) });
+      },
+      run: showLogs,
+    }),
+  },
+  examples: { "muster logs web --follow": "watch a service, wherever it runs" },
+  exitCodes: { 0: "shown", 1: "a node's lines cannot be read, an error, or a wrong command line" },
+  usageCode: 1,
+});
+
+async function showLogs(given: Given<typeof OPTIONS>): Promise<number> {
+  const { follow, lines, node: only } = given;
+  const [resource, most] = [given._[0]!, Number(lines)];
   if (!Number.isInteger(most) || most < 1 || most > Limits.outputLines)
     throw new UsageError(`--lines needs a number from 1 to ${Limits.outputLines}, not '${lines}'`);
   const { nodes, self } = await nodesFor(resource, only);
@@ -108,11 +135,11 @@ export async function main(argv: string[]): Promise<number> {
   const readers = nodes.map(
     (node) => new NodeReader(node, () => askOutput({ resource, node, count, fromMs: 0 }, self)),
   );
-  if ((await showNew(readers, most)) === 0)
+  if ((await showNew(readers, most, given)) === 0)
     errOut(`muster logs: no lines of ${resource} were found\n`);
   if (!follow) return readers.some(({ problems }) => problems.length > 0) ? 1 : 0;
   for (;;) {
     await Bun.sleep(POLL_MS);
-    await showNew(readers, Infinity);
+    await showNew(readers, Infinity, given);
   }
 }

@@ -12,9 +12,10 @@ import { commands } from "../commands.ts";
 import { bashAsking, bashOptions, zshAsking, zshOptions } from "./completion.ts";
 import { type Help, readHelp } from "./help-text.ts";
 import { type DescribedThing, metadataPage } from "./metadata-page.ts";
+import { ownPages } from "./own-pages.ts";
 import { pcsPage, programPage } from "./roff.ts";
 
-/** Daemons and `muster` itself have no `--help` of their own shape: a line says what they are. */
+/** Daemons have no `--help` of their own shape: a line says what they are. */
 const DAEMONS = ["corosync", "pacemakerd", "pcsd"];
 
 /** These only describe options, which their pages list. */
@@ -57,12 +58,13 @@ async function write(executable: string, folder: string): Promise<number> {
   const tree: [string, Noun][] = [];
   for (const [name, load] of Object.entries(nouns)) tree.push([name, await load()]);
   put("man8", "pcs.8", pcsPage(tree, PCS_OPTIONS, VERSION));
-  put("man8", "muster.8", programPage(ownHelp(executable), VERSION));
+  const own = await ownPages(VERSION);
+  for (const [name, text] of own) put("man8", name, text);
   for (const name of ["pcs", "muster"]) {
     put("bash", name, bashAsking(name));
     put("zsh", `_${name}`, zshAsking(name));
   }
-  return pages + 2;
+  return pages + own.size + 1;
 }
 
 /** The daemons' options, and the agents that the packages install as files. */
@@ -86,11 +88,6 @@ function describedThings(executable: string): DescribedThing[] {
     }
   }
   return things;
-}
-
-function ownHelp(executable: string): Help {
-  const text = Bun.spawnSync([executable, "--help"]).stdout.toString();
-  return readHelp("muster", "a complete high-availability cluster in one executable", text);
 }
 
 const [executable, folder] = process.argv.slice(2);

@@ -3,8 +3,16 @@
 import { shell, votesNeeded } from "../../internal/base/mod.ts";
 import { propertiesAt } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
 import {
+  form,
+  type Given,
+  JOB_OPTIONS,
+  out,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
+import {
+  machineOf,
+  PASSWORD_OPTION,
   passwordOf,
   proveWatchdog,
   refuse,
@@ -31,18 +39,31 @@ import {
 import { explainFailure, type PcsEnvironment } from "../../internal/pcs/mod.ts";
 import { neededSyncMs } from "../../internal/qdevice/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
-import { JOB_OPTIONS, type Members, oneMachine, readMembers, survivalWith } from "./members.ts";
+import { type Members, readMembers, survivalWith } from "./members.ts";
 
 const OPTIONS = {
+  watchdog: {
+    type: "string",
+    valueHint: "PATH",
+    description: "another watchdog than this node has",
+  },
+  "prove-watchdog": {
+    type: "boolean",
+    description: "let the watchdog RESET the new machine once, and time that",
+  },
+  ...PASSWORD_OPTION,
   ...JOB_OPTIONS,
-  watchdog: { type: "string" },
-  "prove-watchdog": { type: "boolean" },
-  "password-file": { type: "string" },
 } as const;
 
-export async function add(words: string[]): Promise<number> {
-  const options = parseWords(words, OPTIONS);
-  const node = oneMachine("add", options._);
+export const add = form({
+  args: "NAME[=ADDRESS[,ADDRESS]]",
+  about: "Examines and sets up a blank machine as 'muster init' does, and makes it a node.",
+  options: OPTIONS,
+  run: addNode,
+});
+
+async function addNode(options: Given<typeof OPTIONS>): Promise<number> {
+  const node = machineOf(options._[0]!);
   const { name } = node;
   if (options.watchdog?.startsWith("/") === false)
     throw new UsageError("--watchdog takes an absolute path");

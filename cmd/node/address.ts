@@ -1,15 +1,28 @@
 /** `muster node address`: a node gets other addresses, and keeps its id, attributes and constraints. */
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { errOut, out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
-import { refuse, runJob } from "../../internal/command-support/setup/mod.ts";
+import {
+  errOut,
+  form,
+  type Given,
+  JOB_OPTIONS,
+  out,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
+import { machineOf, refuse, runJob } from "../../internal/command-support/setup/mod.ts";
 import { MachineReport, PORTS } from "../../internal/init/mod.ts";
 import { explainFailure, moveNode } from "../../internal/pcs/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
-import { JOB_OPTIONS, oneMachine, readMembers, survivalWith, takingOut } from "./members.ts";
+import { readMembers, survivalWith, takingOut } from "./members.ts";
 
-export async function address(words: string[]): Promise<number> {
-  const options = parseWords(words, JOB_OPTIONS);
-  const { name, addresses } = oneMachine("address", options._);
+export const address = form({
+  args: "NODE=ADDRESS[,ADDRESS]",
+  about: "Moves a node to addresses that its machine already has. It keeps its attributes.",
+  options: JOB_OPTIONS,
+  run: changeAddress,
+});
+
+async function changeAddress(options: Given<typeof JOB_OPTIONS>): Promise<number> {
+  const { name, addresses } = machineOf(options._[0]!);
   const members = await readMembers();
   const step = takingOut(members, name);
   if (members.conf.transport !== "knet")

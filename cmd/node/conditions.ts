@@ -1,13 +1,20 @@
 /** `muster node can-stop` and `muster node recovered`. */
+
 import { printable } from "../../internal/base/mod.ts";
 import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
+import { showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import { attempt, readText } from "../../internal/command-support/pcs/mod.ts";
 import {
+  addToResult,
   errOut,
+  form,
+  type Given,
   out,
-  parseWords,
+  REPORT_OPTIONS,
+  type Schema,
   UsageError,
+  waitOption,
   writeUserFile,
 } from "../../internal/command-support/program/mod.ts";
 import {
@@ -23,20 +30,49 @@ import {
   untilChecked,
 } from "../../internal/work/mod.ts";
 
-const WAIT = { wait: { type: "string", default: "0" } } as const;
+const OPTIONS = {
+  ...waitOption("900", "wait this long for the answer to become yes (0; without a number, 900)"),
+  ...REPORT_OPTIONS,
+} as const;
 
-export async function canStop(words: string[]): Promise<number> {
-  const given = parseWords(words, {
-    ...WAIT,
-    save: { type: "string" },
-    "allow-down": { type: "string", default: "" },
-  });
-  const {
-    save,
-    _: [node, ...stray],
-  } = given;
-  if (node === undefined || stray.length > 0)
-    throw new UsageError("can-stop takes one node; see --help");
+const STOP_OPTIONS = {
+  save: {
+    type: "string",
+    valueHint: "FILE",
+    description: "record the cluster's health for recovered",
+  },
+  "allow-down": {
+    type: "string",
+    valueHint: "A,B",
+    default: "",
+    description: "these resources may be down while NODE is",
+  },
+  ...OPTIONS,
+} as const;
+
+const result: Schema = (z) =>
+  z.object({ answer: z.boolean(), reason: z.string().nullable(), doubts: z.array(z.string()) });
+
+export const canStop = form({
+  args: "NODE",
+  about: `Says whether the cluster is in order and free of other planned work, and its services would survive
+without NODE.`,
+  options: STOP_OPTIONS,
+  result,
+  run: answerCanStop,
+});
+
+export const recovered = form({
+  args: "FILE",
+  about:
+    "Says whether the status and a new check are as good as when 'can-stop --save' wrote FILE.",
+  options: OPTIONS,
+  result,
+  run: ({ wait, _: [file] }) => answerRecovered(file!, wait),
+});
+
+async function answerCanStop(given: Given<typeof STOP_OPTIONS>): Promise<number> {
+  const [node, save] = [given._[0]!, given.save];
   const expendable = given["allow-down"].split(",");
   const met = await awaited(given.wait, (now) => {
     if (!now.facts.nodes.some(({ name }) => name === node))
@@ -53,13 +89,7 @@ export async function canStop(words: string[]): Promise<number> {
   return 0;
 }
 
-export async function recovered(words: string[]): Promise<number> {
-  const {
-    wait,
-    _: [file, ...stray],
-  } = parseWords(words, WAIT);
-  if (file === undefined || stray.length > 0)
-    throw new UsageError("recovered takes the file that 'can-stop --save' wrote; see --help");
+async function answerRecovered(file: string, wait: string | undefined): Promise<number> {
   const before = savedHealth(file);
   if ((await awaited(wait, (now) => firstOf(lostSince(before, now)))) === null) return 1;
   out("Yes: the cluster is as healthy as before.\n");
@@ -78,21 +108,24 @@ function savedHealth(file: string): Health {
 
 /** The cluster once it meets the condition. If it does not in time, prints why and returns null. */
 async function awaited(
-  seconds: string,
+  wait: string | undefined,
   whyNot: (now: Snapshot) => string | null,
 ): Promise<Snapshot | null> {
+  const seconds = wait ?? "0";
   if (!/^\d{1,5}$/.test(seconds)) throw new UsageError("--wait takes a number of seconds");
   if (await hasPartialView())
     throw new UsageError("the ACLs hide a part of the CIB from you; run it as root");
-  const met = await untilChecked(LIVE_SITE, whyNot, {
-    withinMs: 1000 * Number(seconds),
-    isStrict: true,
-  });
+  const met = await showingProgress(
+    untilChecked(LIVE_SITE, whyNot, { withinMs: 1000 * Number(seconds), isStrict: true }),
+  );
   if (met.ok) {
-    for (const doubt of doubtsOf(met.value, [])) errOut(`Not known: ${printable(doubt)}\n`);
+    const doubts = [...doubtsOf(met.value, [])];
+    addToResult({ answer: true, reason: null, doubts });
+    for (const doubt of doubts) errOut(`Not known: ${printable(doubt)}\n`);
     return met.value;
   }
   if (met.error === NO_CLUSTER) throw new UsageError(met.error);
+  addToResult({ answer: false, reason: met.error, doubts: [] });
   out(`No: ${printable(met.error)}.\n`);
   return null;
 }

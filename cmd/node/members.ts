@@ -2,7 +2,7 @@
 import { lookup } from "node:dns/promises";
 import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
 import { UsageError } from "../../internal/command-support/program/mod.ts";
-import { machineOf, runningCluster } from "../../internal/command-support/setup/mod.ts";
+import { runningCluster } from "../../internal/command-support/setup/mod.ts";
 import type { CorosyncConfig } from "../../internal/corosync-conf/mod.ts";
 import { Paths, readDefaults } from "../../internal/host/os/mod.ts";
 import { type Fencing, survivalNote, type Wishes } from "../../internal/init/mod.ts";
@@ -10,8 +10,6 @@ import { splitDevices } from "../../internal/sbd/mod.ts";
 import { isUp, type Snapshot, type Step } from "../../internal/work/mod.ts";
 
 type Machine = Wishes["nodes"][number];
-
-export const JOB_OPTIONS = { yes: { type: "boolean" }, "dry-run": { type: "boolean" } } as const;
 
 export interface Members {
   now: Snapshot;
@@ -21,12 +19,6 @@ export interface Members {
   fencing: Fencing;
   /** This node's device. */
   watchdog: string | undefined;
-}
-
-export function oneMachine(verb: string, [word, ...stray]: string[]): Machine {
-  if (word === undefined || stray.length > 0)
-    throw new UsageError(`${verb} takes one node; see --help`);
-  return machineOf(word);
 }
 
 export async function readMembers(): Promise<Members> {

@@ -1,8 +1,15 @@
 /** `muster node remove`: takes a node out of the running cluster, and gives a remaining pair its arbitrator. */
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
+import {
+  form,
+  type Given,
+  JOB_OPTIONS,
+  out,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
 import {
   machineOf,
+  PASSWORD_OPTION,
   passwordOf,
   refuse,
   runJob,
@@ -10,17 +17,27 @@ import {
   surveyNewcomers,
 } from "../../internal/command-support/setup/mod.ts";
 import { arbitratorSteps, type Step, stepLine, type Wishes } from "../../internal/init/mod.ts";
-import { JOB_OPTIONS, oneMachine, readMembers, survivalWith, takingOut } from "./members.ts";
+import { readMembers, survivalWith, takingOut } from "./members.ts";
 
 const OPTIONS = {
+  arbitrator: {
+    type: "string",
+    valueHint: "HOST",
+    description: "a machine that gives the remaining pair its third vote",
+  },
+  ...PASSWORD_OPTION,
   ...JOB_OPTIONS,
-  arbitrator: { type: "string" },
-  "password-file": { type: "string" },
 } as const;
 
-export async function remove(words: string[]): Promise<number> {
-  const options = parseWords(words, OPTIONS);
-  const { name } = oneMachine("remove", options._);
+export const remove = form({
+  args: "NODE",
+  about: "Moves the node's services away, and takes it out of the cluster.",
+  options: OPTIONS,
+  run: removeNode,
+});
+
+async function removeNode(options: Given<typeof OPTIONS>): Promise<number> {
+  const { name } = machineOf(options._[0]!);
   const arbitrator = options.arbitrator === undefined ? null : machineOf(options.arbitrator);
   const members = await readMembers();
   const { conf, fencing, self } = members;

@@ -1,14 +1,19 @@
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { errOut, out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
+import { errOut, form, out, STEP_OPTIONS } from "../../internal/command-support/program/mod.ts";
 import { restoreNode } from "../../internal/pcs/mod.ts";
 
-export function restore(words: string[]): Promise<number> {
-  const {
-    start = false,
-    force = false,
-    _: [node, ...stray],
-  } = parseWords(words, { start: { type: "boolean" }, force: { type: "boolean" } });
-  if (node === undefined || stray.length > 0)
-    throw new UsageError("restore takes one node; see --help");
-  return restoreNode(node, { start, force }, makeEnvironment(), { out, err: errOut });
-}
+export const restore = form({
+  args: "NODE",
+  about: `Gives a blank or outdated machine this node's corosync.conf, keys, tokens, certificates and SBD
+settings. NODE keeps its id, attributes and constraints. Run it on a healthy node.`,
+  options: {
+    start: { type: "boolean", description: "then start the cluster on NODE" },
+    force: {
+      type: "boolean",
+      description: "go on although this node has no quorum, or NODE belongs to another cluster",
+    },
+    ...STEP_OPTIONS,
+  },
+  run: ({ start = false, force = false, _: [node] }) =>
+    restoreNode(node!, { start, force }, makeEnvironment(), { out, err: errOut }),
+});

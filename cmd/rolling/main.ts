@@ -3,12 +3,17 @@ import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { edit, look } from "../../internal/command-support/cluster/mod.ts";
 import { askPcsd } from "../../internal/command-support/peers/mod.ts";
 import {
+  addToResult,
   ask,
-  asksForHelp,
-  errOut,
+  type Form,
+  form,
+  JOB_OPTIONS,
   out,
-  parseWords,
+  ownCommand,
+  type Schema,
+  STEP_OPTIONS,
   UsageError,
+  waitOption,
 } from "../../internal/command-support/program/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import {
@@ -32,77 +37,101 @@ import {
   type Snapshot,
 } from "../../internal/work/mod.ts";
 
-const USAGE = `Usage: muster rolling restart|reboot [NODE...] [--run SCRIPT] [--yes | --dry-run]
-       muster rolling status|resume|cancel
-
-Restarts the cluster software on each node in turn, or reboots each node. It shows its plan and asks
-first. A node goes down only if the services survive without it, and the next one only when the
-cluster is as healthy as before. The first failure stops the run. The nodes carry it out themselves,
-so it goes on without this terminal.
-
-  --run SCRIPT       first run /etc/muster/rolling/SCRIPT on the node, once it is in standby
-  --wait SECONDS     how long a node may take to return, and the cluster to recover (900)
-  --allow-down A,B   these resources may be down while their node is
-  --yes              do not ask
-  --dry-run          only show the plan
-
-  status             follow the run, or show how the last one ended
-  resume             go on with a run that has stopped
-  cancel             finish the present node and take no other; if repeated, end the run at once
-
-Exit code: 0 finished, 1 stopped or cancelled, 2 not started or not known.
-`;
+const WAIT_S = "900";
 
 const OPTIONS = {
-  run: { type: "string", default: "" },
-  wait: { type: "string", default: "900" },
-  "allow-down": { type: "string", default: "" },
-  yes: { type: "boolean" },
-  "dry-run": { type: "boolean" },
+  run: {
+    type: "string",
+    valueHint: "SCRIPT",
+    default: "",
+    description: "first run /etc/muster/rolling/SCRIPT on the node, once it is in standby",
+  },
+  ...waitOption(
+    WAIT_S,
+    `how long a node may take to return, and the cluster to recover (${WAIT_S})`,
+  ),
+  "allow-down": {
+    type: "string",
+    valueHint: "A,B",
+    default: "",
+    description: "these resources may be down while their node is",
+  },
+  ...JOB_OPTIONS,
 } as const;
 
 /** How long a cluster may still be busy when a run is to begin. */
 const BUSY_MS = 30_000;
 
-class Refusal extends Error {}
+const result: Schema = (z) => {
+  const nodes = z.array(z.string());
+  const run = z.looseObject({
+    action: z.enum(["restart", "reboot"]),
+    state: z.enum(["running", "cancelling", "stopped", "cancelled", "finished"]),
+    done: nodes,
+    pending: nodes,
+    step: z.string(),
+    reason: z.string(),
+  });
+  return z.object({ order: nodes, run: run.nullable() });
+};
 
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  try {
-    return await carryOut(argv);
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    errOut(`muster rolling: ${printable(error.message)}\n`);
-    return 2;
-  }
+function newRun(action: Settings["action"], about: string): Form {
+  return form({
+    args: "[NODE...]",
+    about,
+    options: OPTIONS,
+    result,
+    run(given) {
+      const settings = Settings.safeParse({
+        action,
+        script: given.run,
+        wait: given.wait ?? WAIT_S,
+        expendable: given["allow-down"].replaceAll(",", " "),
+      });
+      if (!settings.success) throw new UsageError(settings.error.issues[0]!.message);
+      return begin(settings.data, given._, given);
+    },
+  });
 }
 
-async function carryOut(argv: string[]): Promise<number> {
-  const given = parseWords(argv, OPTIONS);
-  const [verb = "", ...names] = given._;
-  if (verb === "restart" || verb === "reboot") {
-    const expendable = given["allow-down"].replaceAll(",", " ");
-    const settings = Settings.safeParse({
-      action: verb,
-      script: given.run,
-      wait: given.wait,
-      expendable,
-    });
-    if (!settings.success) throw new UsageError(settings.error.issues[0]!.message);
-    return begin(settings.data, names, given);
-  }
-  if (!["status", "resume", "cancel"].includes(verb))
-    throw new UsageError("say restart, reboot, status, resume or cancel; see --help");
-  if (argv.length > 1) throw new UsageError(`${verb} takes no arguments or options; see --help`);
+function onLastRun(verb: "status" | "resume" | "cancel", about: string): Form {
+  return form({ about, options: STEP_OPTIONS, result, run: () => carryOut(verb) });
+}
+
+export const main = ownCommand({
+  about: `It shows its plan and asks first. A node goes down only if the services survive without it, and the
+next one only when the cluster is as healthy as before. The first failure stops the run. The nodes carry it
+out themselves, so it goes on without this terminal.`,
+  forms: {
+    restart: newRun("restart", "Restarts the cluster software on each node in turn."),
+    reboot: newRun("reboot", "Reboots each node in turn."),
+    status: onLastRun("status", "Follows the run, or shows how the last one ended."),
+    resume: onLastRun("resume", "Goes on with a run that has stopped."),
+    cancel: onLastRun(
+      "cancel",
+      "Finishes the present node and takes no other. If repeated, it ends the run at once.",
+    ),
+  },
+  examples: {
+    "muster rolling reboot --run patch": "patch and reboot all nodes",
+    "muster rolling status": "follow that run from another terminal",
+  },
+  exitCodes: {
+    0: "finished",
+    1: "stopped or cancelled",
+    2: "not started, not known, or a wrong command line",
+  },
+  usageCode: 2,
+});
+
+async function carryOut(verb: "status" | "resume" | "cancel"): Promise<number> {
   const now = await requireCluster();
   const run = readRun(now.cib);
-  if (run === null) throw new Refusal("the cluster has no record of a rolling restart");
+  if (run === null) throw new UsageError("the cluster has no record of a rolling restart");
   if (verb === "status") return follow(run);
-  if (!isOpen(run)) throw new Refusal(`there is nothing to ${verb}: the last run is ${run.state}`);
-  if (!now.facts.quorate) throw new Refusal("this node has no quorum; see 'muster status'");
+  if (!isOpen(run))
+    throw new UsageError(`there is nothing to ${verb}: the last run is ${run.state}`);
+  if (!now.facts.quorate) throw new UsageError("this node has no quorum; see 'muster status'");
   if (verb === "cancel") {
     const next = cancelled(run);
     await replace(run, next);
@@ -112,7 +141,7 @@ async function carryOut(argv: string[]): Promise<number> {
     return 0;
   }
   if (isActive(run))
-    throw new Refusal("the run has not stopped; 'muster rolling status' follows it");
+    throw new UsageError("the run has not stopped; 'muster rolling status' follows it");
   const absent = [...run.done, ...run.pending].find((node) => !isUp(now.facts, node));
   if (absent !== undefined)
     print([`${absent} is not online. Asking whether its machine answers...`]);
@@ -130,9 +159,9 @@ function print(lines: string[]): void {
 
 async function requireCluster(idleMs?: number): Promise<Snapshot> {
   if (process.getuid?.() !== 0 && rootPrefix() === "")
-    throw new Refusal("only root can run this command");
+    throw new UsageError("only root can run this command");
   const now = await look(idleMs);
-  if (now === null) throw new Refusal(NO_CLUSTER);
+  if (now === null) throw new UsageError(NO_CLUSTER);
   return now;
 }
 
@@ -143,12 +172,13 @@ async function begin(
 ): Promise<number> {
   const now = await requireCluster(BUSY_MS);
   const last = readRun(now.cib);
-  if (isOpen(last)) throw new Refusal("another run has not ended; see 'muster rolling status'");
+  if (isOpen(last)) throw new UsageError("another run has not ended; see 'muster rolling status'");
   const checked = await LIVE_SITE.check();
-  if (!checked.ok) throw new Refusal(`not started: ${checked.error}`);
+  if (!checked.ok) throw new UsageError(`not started: ${checked.error}`);
   const plan = planOf({ ...now, checked: checked.value }, names, settings);
-  if (!plan.ok) throw new Refusal(`not started: ${plan.error}`);
+  if (!plan.ok) throw new UsageError(`not started: ${plan.error}`);
   print(plan.value.lines);
+  addToResult({ order: plan.value.order });
   const started = new Date().toISOString().replace(/T(.*)\..*/, " $1 UTC");
   const run: Run = {
     ...settings,
@@ -160,15 +190,15 @@ async function begin(
     reason: "",
   };
   if (rootPrefix() === "") await requireReady(run);
-  else if (!flags["dry-run"]) throw new Refusal("not started: a sandbox can only show the plan");
+  else if (!flags["dry-run"]) throw new UsageError("not started: a sandbox can only show the plan");
   if (flags["dry-run"]) return 0;
   const answer = flags.yes ? "yes" : ask("Start? [y/N] ");
   if (answer === null)
-    throw new Refusal("not started: there is no terminal for the confirmation; add --yes");
-  if (!/^y(es)?$/i.test(answer.trim())) throw new Refusal("not started: you did not answer yes");
+    throw new UsageError("not started: there is no terminal for the confirmation; add --yes");
+  if (!/^y(es)?$/i.test(answer.trim())) throw new UsageError("not started: you did not answer yes");
   // Another job may have begun while the question was open.
   const other = firstOf(objections(await requireCluster(BUSY_MS), { kind: "change" }));
-  if (other !== null) throw new Refusal(`not started: ${other}`);
+  if (other !== null) throw new UsageError(`not started: ${other}`);
   return launch(last, run);
 }
 
@@ -177,7 +207,7 @@ async function requireReady({ done, pending, script }: Run): Promise<void> {
     [...done, ...pending].map((node) => askPcsd(node, "rolling_check", { script })),
   );
   const failures = answers.flatMap((answer) => (answer.ok ? [] : answer.error));
-  if (failures.length > 0) throw new Refusal(`not started: ${failures.join("; ")}`);
+  if (failures.length > 0) throw new UsageError(`not started: ${failures.join("; ")}`);
 }
 
 /** Of two commands at the same time, only one succeeds. */
@@ -188,7 +218,7 @@ async function replace(last: Run | null, next: Run): Promise<void> {
     return true;
   });
   if (!isWritten)
-    throw new Refusal("the run has changed meanwhile, or the CIB cannot be written; try again");
+    throw new UsageError("the run has changed meanwhile, or the CIB cannot be written; try again");
 }
 
 async function launch(last: Run | null, run: Run): Promise<number> {
@@ -222,6 +252,7 @@ async function follow({ wait }: Run): Promise<number> {
     const now = await look();
     if (now === null) continue;
     const run = readRun(now.cib);
+    addToResult({ run });
     if (run === null || !isActive(run)) {
       print(summaryLines(run, now.facts));
       return run?.state === "finished" ? 0 : 1;
@@ -230,7 +261,7 @@ async function follow({ wait }: Run): Promise<number> {
     if (progressLine(run) !== shown) print([progressLine(run)]);
     shown = progressLine(run);
   }
-  throw new Refusal(
+  throw new UsageError(
     `this node has had no quorum for ${wait} s, so it cannot follow the run; see 'muster status'`,
   );
 }

@@ -1,11 +1,13 @@
 import { resolve } from "node:path";
-import type { ArgsDef, ParsedArgs } from "citty";
 import { unhidden } from "../../internal/base/mod.ts";
 import {
-  asksForHelp,
+  addToResult,
   errOut,
+  type Form,
+  form,
   out,
-  parseWords,
+  ownCommand,
+  REPORT_OPTIONS,
 } from "../../internal/command-support/program/mod.ts";
 import {
   bootNode,
@@ -37,29 +39,15 @@ import { pageLink } from "./page.ts";
 import { supervise } from "./supervise.ts";
 import { up } from "./up.ts";
 
-const USAGE = `muster sandbox: a whole cluster on this machine, without root
+const DIR = {
+  dir: {
+    type: "string",
+    valueHint: "DIR",
+    description: "the sandbox's folder (default: MUSTER_SANDBOX, else a folder of yours in /tmp)",
+  },
+} as const;
 
-Usage: muster sandbox COMMAND
-
-  up [--nodes N] [--net 1-254] [--port PORT] make a cluster of N nodes (3) and start it, or start it again;
-                                             PORT is the UDP port between the nodes (5405)
-     [--qdevice]                             with a quorum device; its machine is the NODE 'arbitrator'
-  exec NODE -- COMMAND...                    run a command on a node: exec node1 -- pcs status
-  status                                     the nodes, their processes and cuts
-  page                                       print a new one-time link to the cluster's page
-  kill NODE [ring|engine]                    power off without warning, or kill one process
-  boot NODE                                  power on
-  stop NODE                                  orderly shutdown
-  pause NODE, resume NODE                    freeze the node's daemons, and let them continue
-  cut NODE [PEER...]                         cut the network to all other nodes, or to some
-  heal                                       restore the network between all nodes
-  incident FILE                              save what all nodes know (see 'muster incident')
-  down                                       end everything and remove all files
-
-  --dir DIR     the sandbox's folder (default: MUSTER_SANDBOX, else a folder of yours in /tmp)
-`;
-
-const dir = { dir: { type: "string", description: "folder of the sandbox" } } as const;
+const OPTIONS = { ...DIR, ...REPORT_OPTIONS } as const;
 
 function folder(args: { dir?: string | undefined }): string {
   return args.dir === undefined ? defaultDir() : resolve(args.dir);
@@ -81,50 +69,64 @@ function say(line: string): void {
   out(`${line}\n`);
 }
 
-type Command = (words: string[]) => Promise<void>;
-
-function command<const T extends ArgsDef>(definition: {
-  args: T;
-  run(given: { args: ParsedArgs<T> }): Promise<void> | void;
-}): Command {
-  return async (words) => definition.run({ args: parseWords(words, definition.args) });
-}
-
-const commands: Record<string, Command> = {
-  up: command({
-    args: {
-      ...dir,
-      nodes: { type: "string" },
-      net: { type: "string" },
-      port: { type: "string" },
-      qdevice: { type: "boolean" },
+const forms: Record<string, Form> = {
+  up: form({
+    about: "Makes a cluster and starts it, or starts it again.",
+    options: {
+      nodes: { type: "string", valueHint: "N", description: "how many nodes (3)" },
+      net: {
+        type: "string",
+        valueHint: "1-254",
+        description: "the second number of its addresses",
+      },
+      port: {
+        type: "string",
+        valueHint: "PORT",
+        description: "the UDP port between the nodes (5405)",
+      },
+      qdevice: {
+        type: "boolean",
+        description: "with a quorum device; its machine is the NODE 'arbitrator'",
+      },
+      ...OPTIONS,
     },
-    async run({ args }) {
+    ignoresSurplus: true,
+    async run(args) {
       const nodes = wholeNumber(args.nodes, "nodes", 1, MAX_NODES);
       const net = wholeNumber(args.net, "net", 1, 254);
       const port = wholeNumber(args.port, "port", 1024, 65535);
       await up(folder(args), { nodes, net, port, qdevice: args.qdevice }, say);
     },
   }),
-  status: command({
-    args: dir,
-    run: ({ args }) => printStatus(requireSandbox(folder(args))),
+  exec: form({
+    args: "NODE [--] COMMAND...",
+    about: "Runs a command on a node, and ends with its exit code. --dir must stand before NODE.",
+    options: DIR,
+    isRaw: true,
+    run: ({ _: words }) => exec(words),
   }),
-  page: command({
-    args: dir,
-    run: async ({ args }) => say(await pageLink(requireSandbox(folder(args)))),
-  }),
-  heal: command({
-    args: dir,
-    run: ({ args }) => heal(requireSandbox(folder(args))),
-  }),
-  incident: command({
-    args: { ...dir, file: { type: "positional", required: true } },
-    run: ({ args }) => incident(requireSandbox(folder(args)), args.file),
-  }),
-  down: command({
-    args: dir,
-    run({ args }) {
+  status: {
+    ...onSandbox("", "Shows the nodes, their processes and cuts.", printStatus),
+    result: (z) => {
+      const node = z.object({
+        name: z.string(),
+        address: z.string(),
+        processes: z.record(z.string(), z.number()),
+        cutFrom: z.array(z.string()),
+      });
+      return z.object({ nodes: z.array(node) });
+    },
+  },
+  page: onSandbox("", "Prints a new one-time link to the cluster's page.", async (sandbox) =>
+    say(await pageLink(sandbox)),
+  ),
+  heal: onSandbox("", "Restores the network between all nodes.", heal),
+  incident: onSandbox("FILE", "Saves what all nodes know (see 'muster incident').", incident),
+  down: form({
+    about: "Ends everything, and removes all files.",
+    options: OPTIONS,
+    ignoresSurplus: true,
+    run(args) {
       const stray = args._[0];
       if (stray !== undefined) {
         throw new SandboxError(
@@ -137,47 +139,87 @@ const commands: Record<string, Command> = {
       );
     },
   }),
-  boot: onNode(async (sandbox, name) => {
+  boot: onSandbox("NODE", "Powers a node on.", async (sandbox, name) => {
     const node = requireNode(sandbox, name);
     if (isUp(sandbox, node)) throw new SandboxError(`${name} is running already`);
     requireDiskSpace(sandbox.dir);
     bootNode(sandbox, node);
     say(`${name} is powered on`);
   }),
-  stop: onNode(async (sandbox, name) => {
+  stop: onSandbox("NODE", "Shuts a node down in order.", async (sandbox, name) => {
     await stopNode(sandbox, requireNode(sandbox, name));
     say(`${name} has shut down`);
   }),
-  pause: onNode(async (sandbox, name) => {
+  pause: onSandbox("NODE", "Freezes the node's daemons.", async (sandbox, name) => {
     signalDaemons(sandbox, requireNode(sandbox, name), "SIGSTOP");
     say(`${name} is paused`);
   }),
-  resume: onNode(async (sandbox, name) => {
+  resume: onSandbox("NODE", "Lets them continue.", async (sandbox, name) => {
     signalDaemons(sandbox, requireNode(sandbox, name), "SIGCONT");
     say(`${name} is resumed`);
   }),
-  kill: onNode(async (sandbox, name, rest) => {
-    const node = requireNode(sandbox, name);
-    const what = rest[0];
-    if (what === undefined) {
-      return say(`${name} is powered off (${cutPower(sandbox, node)} processes)`);
-    }
-    if (!(PROCESSES as readonly string[]).includes(what)) {
-      throw new SandboxError(
-        `'${what}' is not a process of a node; use one of: ${PROCESSES.join(", ")}`,
-      );
-    }
-    const mark = readPidFile(pidFile(nodeRoot(sandbox, node), what as ProcessName));
-    if (mark === null) throw new SandboxError(`${what} does not run on ${name}`);
-    process.kill(mark.pid, "SIGKILL");
-    say(`killed ${what} (pid ${mark.pid}) on ${name}`);
+  kill: onSandbox(
+    "NODE [ring|engine]",
+    "Powers a node off without warning, or kills one process.",
+    async (sandbox, name, rest) => {
+      const node = requireNode(sandbox, name);
+      const what = rest[0];
+      if (what === undefined) {
+        return say(`${name} is powered off (${cutPower(sandbox, node)} processes)`);
+      }
+      if (!(PROCESSES as readonly string[]).includes(what)) {
+        throw new SandboxError(
+          `'${what}' is not a process of a node; use one of: ${PROCESSES.join(", ")}`,
+        );
+      }
+      const mark = readPidFile(pidFile(nodeRoot(sandbox, node), what as ProcessName));
+      if (mark === null) throw new SandboxError(`${what} does not run on ${name}`);
+      process.kill(mark.pid, "SIGKILL");
+      say(`killed ${what} (pid ${mark.pid}) on ${name}`);
+    },
+  ),
+  cut: onSandbox(
+    "NODE [PEER...]",
+    "Cuts the network to all other nodes, or to some.",
+    async (sandbox, name, rest) => {
+      const peers =
+        rest.length > 0 ? rest.map((n) => requireNode(sandbox, n)) : machinesOf(sandbox);
+      cut(sandbox, requireNode(sandbox, name), peers);
+      say(`${name} is cut off from ${rest.length > 0 ? rest.join(", ") : "all others"}`);
+    },
+  ),
+  "serve-page": form({
+    about: "Serves the page.",
+    isHidden: true,
+    run: async () =>
+      (await import("./page-server.ts")).servePage(requireSandbox(defaultDir(), PROGRAMS_DEPTH)),
   }),
-  cut: onNode(async (sandbox, name, rest) => {
-    const peers = rest.length > 0 ? rest.map((n) => requireNode(sandbox, n)) : machinesOf(sandbox);
-    cut(sandbox, requireNode(sandbox, name), peers);
-    say(`${name} is cut off from ${rest.length > 0 ? rest.join(", ") : "all others"}`);
+  supervise: form({
+    args: "NODE",
+    about: "Keeps the daemons of a node running.",
+    isHidden: true,
+    run({ _: [name] }) {
+      const sandbox = requireSandbox(defaultDir(), PROGRAMS_DEPTH);
+      return supervise(sandbox, requireNode(sandbox, name!));
+    },
   }),
 };
+
+export const main = ownCommand({
+  about: "A sandbox is a whole cluster on this machine. It needs no root.",
+  forms,
+  examples: {
+    "muster sandbox up": "start three nodes",
+    "muster sandbox exec node1 -- pcs status": "look at them",
+  },
+  exitCodes: {
+    0: "done",
+    1: "an error, or a wrong command line",
+    127: "the command of exec was not found",
+  },
+  usageCode: 1,
+  refusal,
+});
 
 async function incident(sandbox: Sandbox, path: string): Promise<void> {
   const { saveIncident } = await import("../../internal/command-support/incident/mod.ts");
@@ -185,29 +227,35 @@ async function incident(sandbox: Sandbox, path: string): Promise<void> {
   for (const line of await saveIncident(path, partsOf(sandbox))) say(line);
 }
 
-/** A command whose first word names a node. */
-function onNode(
-  action: (sandbox: Sandbox, node: string, rest: string[]) => Promise<void>,
-): Command {
-  return command({
-    args: { ...dir, node: { type: "positional", required: true } },
-    run: ({ args }) =>
-      action(requireSandbox(folder(args)), args.node, (args._ as string[]).slice(1)),
+/** A verb that needs a sandbox. `action` gets the first argument, and the others. */
+function onSandbox(
+  args: string,
+  about: string,
+  action: (sandbox: Sandbox, first: string, rest: string[]) => Promise<void> | void,
+): Form {
+  return form({
+    args,
+    about,
+    options: OPTIONS,
+    ignoresSurplus: true,
+    run: (given) => action(requireSandbox(folder(given)), given._[0] ?? "", given._.slice(1)),
   });
 }
 
 function printStatus(sandbox: Sandbox): void {
-  for (const node of machinesOf(sandbox)) {
-    const root = nodeRoot(sandbox, node);
-    const running = PROCESSES.flatMap((name) => {
-      const mark = readPidFile(pidFile(root, name));
-      return mark === null ? [] : [`${name} ${mark.pid}`];
+  const nodes = machinesOf(sandbox).map((node) => {
+    const pids = PROCESSES.flatMap((name) => {
+      const mark = readPidFile(pidFile(nodeRoot(sandbox, node), name));
+      return mark === null ? [] : [[name, mark.pid] as const];
     });
-    const cuts = cutAddresses(sandbox, node);
-    const cutText = cuts.length > 0 ? `  cut off from ${cuts.join(", ")}` : "";
-    const state = running.length > 0 ? `up    ${running.join(", ")}` : "off";
+    const cutFrom = cutAddresses(sandbox, node);
+    const cutText = cutFrom.length > 0 ? `  cut off from ${cutFrom.join(", ")}` : "";
+    const state =
+      pids.length > 0 ? `up    ${pids.map((each) => each.join(" ")).join(", ")}` : "off";
     say(`${node.name.padEnd(8)} ${node.address.padEnd(14)} ${state}${cutText}`);
-  }
+    return { name: node.name, address: node.address, processes: Object.fromEntries(pids), cutFrom };
+  });
+  addToResult({ nodes });
 }
 
 /** `exec` passes everything after the node's name on, so it stands outside the option parser. */
@@ -240,35 +288,6 @@ async function exec(argv: string[]): Promise<number> {
   return child.exited;
 }
 
-export async function main(argv: string[]): Promise<number> {
-  const [verb, ...rest] = argv;
-  if (verb === undefined || verb === "--help" || verb === "-h" || verb === "help") {
-    out(USAGE);
-    return verb === undefined ? 1 : 0;
-  }
-  try {
-    if (verb === "exec") return await exec(rest);
-    if (verb === "serve-page") {
-      const { servePage } = await import("./page-server.ts");
-      return await servePage(requireSandbox(defaultDir(), PROGRAMS_DEPTH));
-    }
-    if (verb === "supervise") {
-      const sandbox = requireSandbox(defaultDir(), PROGRAMS_DEPTH);
-      return await supervise(sandbox, requireNode(sandbox, rest[0] ?? ""));
-    }
-    const chosen = Object.hasOwn(commands, verb) ? commands[verb] : undefined;
-    if (chosen === undefined) throw new SandboxError(`'${verb}' is not a command; see --help`);
-    if (asksForHelp(rest)) out(USAGE);
-    else await chosen(rest);
-    return 0;
-  } catch (error) {
-    const message = refusal(error as NodeJS.ErrnoException);
-    if (message === null) throw error;
-    errOut(`muster sandbox: ${message}\n`);
-    return 1;
-  }
-}
-
 const DISK_FAULTS: Record<string, string> = {
   EROFS: "the disk is read-only",
   ENOSPC: "the disk is full",
@@ -280,7 +299,7 @@ const DISK_FAULTS: Record<string, string> = {
 
 /** What the user can act on; null for a fault of ours. */
 function refusal({ name, message, code = "", path }: NodeJS.ErrnoException): string | null {
-  if (["SandboxError", "IncidentError", "UsageError"].includes(name)) return message;
+  if (["SandboxError", "IncidentError"].includes(name)) return message;
   const fault = DISK_FAULTS[code];
   if (fault === undefined) return null;
   return `cannot write ${path ?? "the sandbox"}: ${fault}; name another folder with --dir`;

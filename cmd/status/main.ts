@@ -1,10 +1,14 @@
-import { PATIENT } from "../../internal/command-support/cluster/mod.ts";
+import { PATIENT, showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import {
-  asksForHelp,
-  errOut,
+  complainAs,
+  form,
+  type Given,
   out,
-  parseWords,
+  ownCommand,
+  printJson,
+  REPORT_OPTIONS,
   UsageError,
+  waitOption,
 } from "../../internal/command-support/program/mod.ts";
 import { sandboxHint } from "../../internal/command-support/sandbox/mod.ts";
 import { lastLines } from "../../internal/command-support/service-output/mod.ts";
@@ -14,38 +18,63 @@ import {
   withRecent,
 } from "../../internal/command-support/status/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
-import { VERDICT_CODES, verdictOf } from "../../internal/status/mod.ts";
+import { type Overview, VERDICT_CODES, verdictOf } from "../../internal/status/mod.ts";
 
 import { nagiosLines } from "./nagios.ts";
 
-const USAGE = `Usage: muster status [--json | --nagios]
+const OPTIONS = {
+  ...REPORT_OPTIONS,
+  nagios: {
+    type: "boolean",
+    description:
+      "for Nagios, Icinga and the like: the verdict in the first line, then the findings",
+  },
+  ...waitOption("600", "first wait until all is well, at most this long (600)"),
+} as const;
 
-Shows whether all is well, what to do if not, what happened in the last 24 hours, and what runs
-where. Root also sees the last lines of services that have failed. It changes nothing.
+const POLL_MS = 1_000;
 
-  --json     the same as data, in the form of the API's /api/v1/cluster
-  --nagios   for Nagios, Icinga and the like: the verdict in the first line, then the findings
+export const main = ownCommand({
+  forms: {
+    "": form({
+      about: `Shows whether all is well, what to do if not, what happened in the last 24 hours, and what runs
+where. Root also sees the last lines of services that have failed. It changes nothing. Its JSON has
+the form of the API's /api/v1/cluster.`,
+      options: OPTIONS,
+      document: async () => (await import("../../internal/status/mod.ts")).Overview,
+      run: showStatus,
+    }),
+  },
+  examples: {
+    "muster status": "see whether all is well",
+    "muster status --wait 300 --quiet": "in a script, go on only when all is well",
+  },
+  exitCodes: {
+    0: "all is well",
+    1: "a warning",
+    2: "critical; also if the cluster is stopped on this node",
+    3: "unknown, or a wrong command line",
+  },
+  usageCode: VERDICT_CODES.unknown,
+});
 
-Exit code: 0 all is well, 1 a warning, 2 critical, 3 unknown.
-`;
-
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
+/** The overview as soon as all is well and nothing is under way, or as it is when the time is up. */
+async function whenWell(seconds: number): Promise<Overview> {
+  for (const endMs = performance.now() + 1000 * seconds; ; await Bun.sleep(POLL_MS)) {
+    const isIdle = (await callEngine("waitIdle", { timeoutMs: POLL_MS }, PATIENT)).ok;
+    const overview = await readCheckedOverview();
+    if ((isIdle && verdictOf(overview) === "ok") || performance.now() >= endMs) return overview;
   }
-  const {
-    json,
-    nagios,
-    _: stray,
-  } = parseWords(argv, { json: { type: "boolean" }, nagios: { type: "boolean" } });
-  if (stray.length > 0) throw new UsageError(`unknown argument '${stray[0]}'; see --help`);
+}
+
+async function showStatus({ json, nagios, wait }: Given<typeof OPTIONS>): Promise<number> {
+  if (!/^\d{1,7}$/.test(wait ?? "0")) throw new UsageError("--wait takes a number of seconds");
   if (json && nagios) throw new UsageError("--json does not go with --nagios; see --help");
   const info = await callEngine("info", {}, PATIENT);
   if (!info.ok && shutOut(info.error)) {
-    const why = "permission denied; run it as root or a member of haclient\n";
-    if (nagios) out(`UNKNOWN - ${why}`);
-    else errOut(`muster status: ${why}`);
+    const why = "permission denied; run it as root or a member of haclient";
+    if (nagios) out(`UNKNOWN - ${why}\n`);
+    else complainAs("status", why);
     return VERDICT_CODES.unknown;
   }
   const hint = info.ok || json || nagios ? null : sandboxHint("muster status");
@@ -53,13 +82,18 @@ export async function main(argv: string[]): Promise<number> {
     out(hint);
     return VERDICT_CODES.unknown;
   }
-  const current = await readCheckedOverview();
+  const current = await (wait === undefined
+    ? readCheckedOverview()
+    : showingProgress(whenWell(Number(wait))));
   if (nagios) {
     out(`${nagiosLines(current).join("\n")}\n`);
     return VERDICT_CODES[verdictOf(current)];
   }
   const overview = await withRecent(current);
-  out(`${json ? JSON.stringify(overview) : screenLines(overview, Infinity).join("\n")}\n`);
-  if (!json) out(await lastLines(overview.failures));
+  if (json) printJson(overview);
+  else {
+    out(`${screenLines(overview, Infinity).join("\n")}\n`);
+    out(await lastLines(overview.failures));
+  }
   return VERDICT_CODES[verdictOf(overview)];
 }

@@ -1,11 +1,12 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { PATIENT } from "../../internal/command-support/cluster/mod.ts";
 import {
-  asksForHelp,
-  errOut,
+  complainAs,
+  form,
+  JSON_OPTION,
   out,
-  parseWords,
-  UsageError,
+  ownCommand,
+  printJson,
 } from "../../internal/command-support/program/mod.ts";
 import {
   overviews,
@@ -15,14 +16,6 @@ import {
 } from "../../internal/command-support/status/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 
-const USAGE = `Usage: muster top [--once]
-
-Shows whether all is well, what to do if not, and what runs where. It follows the cluster until
-you press q.
-
-  --once     print everything once and end; the default without a terminal
-`;
-
 /** The second screen, without cursor or wrapping; and back. */
 const ENTER = "\x1b[?1049h\x1b[?25l\x1b[?7l";
 const LEAVE = "\x1b[?7h\x1b[?25h\x1b[?1049l";
@@ -30,22 +23,42 @@ const LEAVE = "\x1b[?7h\x1b[?25h\x1b[?1049l";
 /** With Ctrl-C and Ctrl-D. */
 const QUIT_KEYS = ["q", "Q", "\x03", "\x04"];
 
-export async function main(argv: string[]): Promise<number> {
-  if (asksForHelp(argv)) {
-    out(USAGE);
-    return 0;
-  }
-  const { once, _: stray } = parseWords(argv, { once: { type: "boolean" } });
-  if (stray.length > 0) throw new UsageError(`unknown argument '${stray[0]}'; see --help`);
+export const main = ownCommand({
+  forms: {
+    "": form({
+      about: `Shows whether all is well, what to do if not, and what runs where. It follows the cluster until
+you press q.`,
+      options: {
+        once: {
+          type: "boolean",
+          description: "print everything once and end; the default without a terminal",
+        },
+        ...JSON_OPTION,
+      },
+      document: async () => (await import("../../internal/status/mod.ts")).Overview,
+      run: ({ once, json }) => show(once === true, json === true),
+    }),
+  },
+  examples: { "muster top": "watch the cluster during a failover" },
+  exitCodes: {
+    0: "it was shown, whatever the cluster's health",
+    64: "a wrong command line",
+    102: "the cluster cannot be reached",
+  },
+  usageCode: 64,
+});
+
+async function show(once: boolean, json: boolean): Promise<number> {
   const info = await callEngine("info", {}, PATIENT);
   if (!info.ok && shutOut(info.error)) {
-    errOut("muster top: permission denied; run it as root or a member of haclient\n");
+    complainAs("top", "permission denied; run it as root or a member of haclient");
     return ExitCode.DISCONNECT;
   }
   const { stdin, stdout, env } = process;
-  if (!once && stdin.isTTY && stdout.isTTY && env["TERM"] !== "dumb") return live();
+  if (!once && !json && stdin.isTTY && stdout.isTTY && env["TERM"] !== "dumb") return live();
   const overview = await withRecent(await readCheckedOverview());
-  out(`${screenLines(overview, Infinity).join("\n")}\n`);
+  if (json) printJson(overview);
+  else out(`${screenLines(overview, Infinity).join("\n")}\n`);
   return overview.engine === "running" ? 0 : ExitCode.DISCONNECT;
 }
 

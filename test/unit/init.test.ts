@@ -1,8 +1,10 @@
 /** The decisions of `muster init`, and the files of `muster example`. test/lab/init.ts tries both on machines. */
+
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { readWishes } from "../../cmd/init/wishes.ts";
+import { OPTIONS, readWishes } from "../../cmd/init/wishes.ts";
+import { parseWords } from "../../internal/command-support/program/mod.ts";
 import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
 import {
   addressesOf,
@@ -19,7 +21,7 @@ import {
 } from "../../internal/init/mod.ts";
 
 const wishesOf = (line: string, ...more: string[]) =>
-  readWishes([...line.split(" "), ...more], () => null).wishes;
+  readWishes(parseWords([...line.split(" "), ...more], OPTIONS), () => null);
 const THREE = "a=10.0.0.1 b=10.0.0.2 c=10.0.0.3";
 const BLANK = {
   version: "1",
@@ -48,7 +50,7 @@ const machines = (ofB: Changes = {}, ofAll: Changes = {}) =>
 
 test("a pair is never left without fencing silently", () => {
   expect([...wishProblems(wishesOf("a b"))][0]![1]).toContain("--arbitrator");
-  expect([...wishProblems(readWishes(["a", "b"], () => "c").wishes)]).toEqual([]);
+  expect([...wishProblems(readWishes(parseWords(["a", "b"], OPTIONS), () => "c"))]).toEqual([]);
   expect(fencingNotes(wishesOf("a b --no-fencing"), machines())[0]).toContain("OFF");
 });
 

@@ -116,7 +116,8 @@ surface() {
   local d; d=$(dist "$1")
   {
     ls "$d/bin" | sed 's/^/name /'
-    "$d/muster" --help | sed -nE 's/^  ([a-z][a-z_-]+)  .*/command \1/p'
+    # Since 0.6.0, --help fits on one screen, and 'muster help' has the whole list.
+    { "$d/muster" --help; "$d/muster" help; } 2>/dev/null | sed -nE 's/^  ([a-z][a-z_-]+)  .*/command \1/p'
     for tool in $(ls "$OLD/bin"); do
       case $tool in
         muster | pcs | pcsd | pacemakerd | pacemaker-remoted | corosync) continue ;;
@@ -126,7 +127,7 @@ surface() {
       { timeout 10 "$d/bin/$tool" $flag || timeout 10 "$d/bin/$tool" --help; } 2>&1 </dev/null |
         sed -nE 's/^\s+(-[^ ]+( -[^ ]+)*).*/\1/p' | grep -oE -- '-[A-Za-z0-9?-]+' | sed "s/^/option $tool /"
     done
-    for face in sandbox incident; do "$d/muster" $face --help | sed -nE "s/^  ([a-z-]+) .*/verb $face \1/p"; done
+    for face in sandbox incident; do "$d/muster" $face --help | sed -nE "s/^  ([a-z][a-z-]*) .*/verb $face \1/p; s/^ +(--[a-z-]+) .*/option $face \1/p"; done
     for noun in resource stonith cluster constraint property acl alert tag node config status booth qdevice host client pcsd dr quorum; do
       "$d/bin/pcs" $noun --help 2>&1 | grep -E '^    [a-z\[]' >"$W/$1/help"
       sed -E 's/^    //; s/[[<(].*//; s/ --.*//; s/ *$//; s/^(.* )?([a-z-]+) \| ([a-z-]+)$/\1\2\n\1\3/' "$W/$1/help" | sed "s/^/verb pcs $noun /"

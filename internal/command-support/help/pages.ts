@@ -8,6 +8,7 @@ import clusterOptions from "../../../packaging/docs/cluster-options.md" with { t
 import comingFromPacemaker from "../../../packaging/docs/coming-from-pacemaker.md" with {
   type: "text",
 };
+import commandReference from "../../../packaging/docs/command-reference.md" with { type: "text" };
 import commands from "../../../packaging/docs/commands.md" with { type: "text" };
 import concepts from "../../../packaging/docs/concepts.md" with { type: "text" };
 import configFile from "../../../packaging/docs/config-file.md" with { type: "text" };
@@ -91,6 +92,7 @@ export const REFERENCE: Record<string, string> = {
   "known-limits": knownLimits,
   measurements,
   commands,
+  "command-reference": commandReference,
   "with-pcs": withPcs,
   "cluster-options": clusterOptions,
   "config-format": configFormat,

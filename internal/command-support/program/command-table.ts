@@ -1,9 +1,10 @@
 /** Lets one command run another. The program passes in its table of commands when it starts. */
 import { assert } from "../../base/mod.ts";
+import type { Declaration } from "./declaration.ts";
 
 /** One command: a program with a name of its own, or a subcommand of `muster`. */
 export interface Command {
-  /** One line for `muster --help`. */
+  /** One line for `muster help`. */
   summary: string;
   /** Imports the command's module when it is called, and only then: start-up time is a feature. */
   load: () => Promise<{ main: CommandMain }>;
@@ -11,15 +12,15 @@ export interface Command {
   subcommand?: boolean;
   /** True for subcommands that the cluster, the packages or the shell run, and people do not. */
   internal?: boolean;
-  /** The exit code when one of muster's own commands is given wrong words, if it is not 1. */
-  usageCode?: number;
 }
 
 /**
  * Runs a command. `argv` holds the words after the program's name, `name` the name it was called by.
  * Resolves to the exit code; a daemon resolves when it has stopped.
  */
-export type CommandMain = (argv: string[], name: string) => Promise<number> | number;
+export type CommandMain = ((argv: string[], name: string) => Promise<number> | number) & {
+  declared?: Declaration;
+};
 
 let table: Record<string, Command> | undefined;
 

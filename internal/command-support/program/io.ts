@@ -34,15 +34,38 @@ export function callerVariable(name: (typeof AGENT_VARIABLES)[number]): string |
  * file descriptors are used directly. A reader that went away ends the program, as SIGPIPE would.
  */
 export function out(text: string): void {
-  const kept = capture.getStore();
-  if (kept === undefined) writeAll(1, text);
-  else kept.stdout += text;
+  if (diversion === null || isCaptured()) writeTo(1, text);
+  else diversion.out(text);
 }
 
 export function errOut(text: string): void {
+  if (!isCaptured()) diversion?.err(text);
+  writeTo(2, text);
+}
+
+interface Diversion {
+  /** Gets the text in place of standard output. */
+  out(text: string): void;
+  /** Gets a copy of standard error. */
+  err(text: string): void;
+}
+
+let diversion: Diversion | null = null;
+
+export function divert(to: Diversion | null): void {
+  diversion = to;
+}
+
+/** Prints a question where the user sees it, also while standard output is kept for a result. */
+export function promptOut(text: string): void {
+  writeTo(diversion === null ? 1 : 2, text);
+}
+
+/** Prints without regard to a diversion. */
+export function writeTo(fd: 1 | 2, text: string): void {
   const kept = capture.getStore();
-  if (kept === undefined) writeAll(2, text);
-  else kept.stderr += text;
+  if (kept === undefined) writeAll(fd, text);
+  else kept[fd === 1 ? "stdout" : "stderr"] += text;
 }
 
 function writeAll(fd: number, text: string): void {

@@ -1,9 +1,12 @@
 /** What every command needs: its words, input and output, the user's files, the terminal, and the report of a crash. */
 export { author } from "./author.ts";
 export { CLOCK, thisRunner, withClock } from "./clock.ts";
+export { closeCommand } from "./closing.ts";
 export { type Command, commandNamed, runCommand, useCommands } from "./command-table.ts";
-export { IO_ERROR, reportDefect, reportUncaught } from "./crash.ts";
+export { reportDefect, reportUncaught } from "./crash.ts";
+export * from "./declaration.ts";
 export { fileErrorText, numberedFileError } from "./file-errors.ts";
+export { optionRows, optionsBeside, paragraphsOf, sharedOptions, synopsisOf } from "./help-text.ts";
 export {
   callerVariable,
   capturing,
@@ -13,7 +16,17 @@ export {
   readStdin,
   readStdinBytes,
 } from "./io.ts";
-export { asksForHelp, parseWords, UsageError } from "./parse-words.ts";
+export { complainAs, ownCommand } from "./own-command.ts";
+export {
+  argumentPlaces,
+  asksForHelp,
+  type Given,
+  type Options,
+  optionSpelled,
+  parseWords,
+  UsageError,
+} from "./parse-words.ts";
+export { addToResult, noteError, printJson } from "./result.ts";
 export { ask, askLogin, atTerminal, sayOnInterrupt } from "./terminal.ts";
 export { noteUnsaved, takeUnsaved } from "./unsaved.ts";
 export { fileKind, readUserFile, writeUserFile } from "./user-file.ts";

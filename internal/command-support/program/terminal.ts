@@ -1,6 +1,7 @@
 import { readSync } from "node:fs";
 import { decodeText, type Result } from "../../base/mod.ts";
-import { errOut, out } from "./io.ts";
+import { errOut, promptOut } from "./io.ts";
+import { showHeldText } from "./result.ts";
 
 /** The longest line that a terminal takes. */
 const LINE_BYTES = 4096;
@@ -28,12 +29,13 @@ function hiddenLine(prompt: string): Buffer {
     return typedLine(prompt);
   } finally {
     Bun.spawnSync(["stty", "echo"], { stdin: "inherit" });
-    out("\n");
+    promptOut("\n");
   }
 }
 
 function typedLine(prompt: string): Buffer {
-  out(prompt);
+  showHeldText();
+  promptOut(prompt);
   const line = Buffer.alloc(LINE_BYTES);
   const count = readSync(0, line);
   return line.subarray(0, line.includes("\n") ? count - 1 : count);

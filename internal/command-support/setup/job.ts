@@ -12,7 +12,7 @@ import {
 import { LIVE_SITE } from "../check/mod.ts";
 import { look } from "../cluster/mod.ts";
 import { liveCib, makeEnvironment } from "../pcs/mod.ts";
-import { ask, errOut, out, thisRunner, UsageError } from "../program/mod.ts";
+import { ask, complainAs, out, thisRunner, UsageError } from "../program/mod.ts";
 
 /** How long a cluster may still be busy when the work is to begin. */
 const BUSY_MS = 30_000;
@@ -39,8 +39,7 @@ export async function runJob(
   { command, step, plan, work }: NodeJob,
   options: { yes?: boolean | undefined; "dry-run"?: boolean | undefined },
 ): Promise<"done" | "failed" | "refused"> {
-  const tell = (text: string): void =>
-    errOut(`muster ${command}: ${text.trimEnd().split("\n").map(printable).join("\n")}\n`);
+  const tell = (text: string): void => complainAs(command, text);
   const refused = (why: string): "refused" => {
     tell(`not started: ${why}`);
     return "refused";

@@ -30,6 +30,14 @@ export function refuse(command: string, problems: Problem[]): number {
   return 1;
 }
 
+export const PASSWORD_OPTION = {
+  "password-file": {
+    type: "string",
+    valueHint: "FILE",
+    description: "hacluster's password; without it, from the terminal or standard input",
+  },
+} as const;
+
 export async function passwordOf(env: PcsEnvironment, file: string | undefined): Promise<string> {
   const read =
     file !== undefined && file !== "-"

@@ -8,7 +8,7 @@ export function screenLines(overview: Overview, rows: number): string[] {
   return terminalLines(overview, {
     rows,
     columns: columns || 120,
-    color: isTTY && Bun.enableANSIColors,
+    color: isTTY && Bun.enableANSIColors && process.env["TERM"] !== "dumb",
     localOffset,
   });
 }

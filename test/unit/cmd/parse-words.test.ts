@@ -21,3 +21,23 @@ test("words after -- are arguments", () => {
   expect(parseWords(["--", "--odd"], OPTIONS)._).toEqual(["--odd"]);
   expect(asksForHelp(["--", "--help"])).toBe(false);
 });
+
+test.each([
+  ["--wait 60 a.yaml", "60", ["a.yaml"]],
+  ["--wait=60 a.yaml", "60", ["a.yaml"]],
+  ["--wait 10-web.yaml", "0", ["10-web.yaml"]],
+  ["a.yaml --wait", "0", ["a.yaml"]],
+  ["--wait -- 60", "0", ["60"]],
+])("only a number is the value of --wait: %s", (line, wait, files) => {
+  const given = parseWords(line.split(" "), { wait: { type: "string", bare: "0" } });
+  expect([given.wait, given._]).toEqual([wait, files]);
+});
+
+test("an option may be repeated, have a letter, or begin with no-", () => {
+  const given = parseWords("--disk a --no-fencing -n 5 --disk=b=c".split(" "), {
+    disk: { type: "string", multiple: true },
+    "no-fencing": { type: "boolean" },
+    lines: { type: "string", alias: "n", default: "50" },
+  });
+  expect([given.disk, given["no-fencing"], given.lines]).toEqual([["a", "b=c"], true, "5"]);
+});

@@ -15,7 +15,10 @@ test.each([
   const dir = mkdtempSync(join(tmpdir(), "muster-down-"));
   try {
     writeSandbox(planSandbox(dir, 1, 48, 5405));
-    expect([await main(["down", "--dir", dir, ...words]), existsSync(dir)]).toEqual([code, kept]);
+    expect([await main(["down", "--dir", dir, ...words], "sandbox"), existsSync(dir)]).toEqual([
+      code,
+      kept,
+    ]);
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }

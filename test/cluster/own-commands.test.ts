@@ -1,0 +1,198 @@
+/** Walks the table of muster's own commands: what a script has learnt from one holds for all. */
+import { afterAll, beforeAll, expect, setDefaultTimeout, test } from "bun:test";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { ownCommands } from "../../cmd/commands.ts";
+import { ownPages } from "../../cmd/manual/own-pages.ts";
+import { optionRows, visibleForms } from "../../internal/command-support/program/mod.ts";
+import { schemaOf } from "../../internal/command-support/program/result-schema.ts";
+import { Cluster } from "../harness/cluster.ts";
+import { musterBinary } from "../harness/sandbox-fixture.ts";
+
+const scratch = mkdtempSync(join(tmpdir(), "muster-own-"));
+const NET = "191";
+const cluster = new Cluster(musterBinary, join(scratch, "sandbox"), NET);
+const own = await ownCommands();
+const pages = await ownPages("1.0");
+const forms = own.flatMap(([name, declared]) =>
+  visibleForms(declared).map(([verb, form]) => [`${name} ${verb}`.trim(), form, declared] as const),
+);
+
+/** On node1. Standard input is a pipe that stays open, so a question would hang until the timeout. */
+async function muster(line: string) {
+  const child = Bun.spawn(
+    [musterBinary, "sandbox", "exec", "node1", "muster", ...line.split(" ")],
+    {
+      cwd: scratch,
+      env: { ...process.env, MUSTER_SANDBOX: cluster.dir },
+      stdio: ["pipe", "pipe", "pipe"],
+      timeout: 200_000,
+    },
+  );
+  const [stdout, stderr] = await Promise.all([child.stdout.text(), child.stderr.text()]);
+  return { code: await child.exited, stdout, stderr };
+}
+
+setDefaultTimeout(300_000);
+beforeAll(async () => {
+  cluster.sandbox("up", "--nodes", "2", "--net", cluster.net, "--port", "5910");
+  await cluster.untilOnline(2, 60_000);
+  const file = (resources: string) =>
+    `resource-defaults: {resource-stickiness: 100}\nresources:\n${resources}`;
+  const web = `  fence: {agent: "stonith:fence_sandbox", parameters: {pcmk_host_list: node1 node2, pcmk_delay_max: 5}}
+  web: {agent: "ocf:pacemaker:Dummy"}\n`;
+  writeFileSync(join(scratch, "web.yaml"), file(web));
+  writeFileSync(join(scratch, "more.yaml"), file(`${web}  more: {agent: "ocf:pacemaker:Dummy"}\n`));
+  expect(await muster("apply --wait 120 web.yaml --yes")).toMatchObject({ code: 0 });
+});
+afterAll(() => {
+  cluster.sandbox("down");
+  rmSync(scratch, { recursive: true, force: true });
+});
+
+test.each(own)("muster %s has help, a manual page and completion", async (name, declared) => {
+  const { code, stdout } = await muster(`${name} --help`);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(
+    new RegExp(`\nExamples:\n {2}# .+\n {2}muster ${name}\\b[^]*\nExit codes:\n {2}0 `),
+  );
+  expect(Object.keys(declared.exitCodes)).toContain(String(declared.usageCode));
+  const page = pages.get(`muster-${name}.8`)!;
+  for (const [verb, form] of visibleForms(declared)) {
+    const offered = (await muster(`complete muster ${name} ${verb} --`.replace("  ", " "))).stdout;
+    for (const [written] of optionRows(form.options)) {
+      const option = /--\S+/.exec(written)![0];
+      expect(stdout).toContain(written);
+      expect(page.replaceAll("\\-", "-")).toContain(written);
+      expect(offered.split("\n")).toContain(option);
+    }
+  }
+});
+
+test.skipIf(Bun.which("man") === null || Bun.which("groff") === null)(
+  "man has no warning about a page",
+  () => {
+    for (const [name, text] of pages) {
+      const { stdout, stderr } = Bun.spawnSync(["man", "--warnings", "-l", "-"], {
+        stdin: Buffer.from(text),
+      });
+      expect(`${name} ${stderr}`).toBe(`${name} `);
+      expect(stdout.toString()).toContain("SEE ALSO");
+    }
+  },
+);
+
+test.each([
+  ["", "init"],
+  ["node", "remove"],
+  ["node can-stop", "node2"],
+  ["example", "postgresql"],
+  ["drill --fence", "node2"],
+  ["drill --wait 60", "web"],
+  ["sandbox kill node1", "ring"],
+])("after 'muster %s' completion offers %s", async (line, word) => {
+  const { stdout } = await muster(`complete muster ${line}`.trim().concat(" "));
+  expect(stdout.split("\n")).toContain(word);
+});
+
+/** The arguments with which each form runs here, and its exit codes. A sandbox refuses what needs machines. */
+const RUNS: Record<string, [string, ...number[]]> = {
+  "access list": ["", 1],
+  "access revoke": ["nobody", 1],
+  "access add-reader": ["nobody", 1],
+  "access remove-reader": ["nobody", 1],
+  "alert test": ["", 1],
+  apply: ["web.yaml --dry-run", 0],
+  check: ["", 0, 1],
+  demo: ["surplus", 1],
+  diff: ["more.yaml", 2],
+  drill: ["web --yes", 0],
+  example: ["service unit=shop address=192.0.2.10", 0],
+  export: ["", 0],
+  "incident timeline": ["", 0],
+  "incident changes": ["", 0],
+  "incident save": ["a.incident", 0],
+  "incident replay": ["a.incident", 0],
+  init: ["a b c --dry-run --password-file /dev/null", 0],
+  links: ["links", 0],
+  logs: ["web", 0, 1],
+  "node add": ["node3", 2],
+  "node remove": ["node2", 2],
+  "node address": ["node2=192.0.2.2", 2],
+  "node restore": ["nosuch", 1],
+  "node can-stop": ["node2 --wait 120 --save health.json", 0],
+  "node recovered": ["health.json --wait 120", 0],
+  "rolling restart": ["--dry-run", 0],
+  "rolling reboot": ["", 2],
+  "rolling status": ["", 2],
+  "rolling resume": ["", 2],
+  "rolling cancel": ["", 2],
+  "sandbox up": ["--nodes 0", 1],
+  "sandbox status": ["", 0],
+  "sandbox page": ["--dir nosuch", 1],
+  "sandbox heal": ["", 0],
+  "sandbox incident": ["b.incident", 0],
+  "sandbox down": ["--dir nosuch", 0],
+  "sandbox boot": ["node2", 1],
+  "sandbox stop": ["nosuch", 1],
+  "sandbox pause": ["nosuch", 1],
+  "sandbox resume": ["node2", 0],
+  "sandbox kill": ["nosuch", 1],
+  "sandbox cut": ["nosuch", 1],
+  status: ["--wait 1", 0, 1, 3],
+  top: ["", 0],
+};
+
+test("only the commands that pass on another program's output lack --json", () => {
+  const without = forms.filter(([, form]) => !form.options?.["json"]?.description);
+  expect(without.map(([line]) => line)).toEqual(["agent", "incident part", "sandbox exec"]);
+});
+
+test.each(forms.filter(([, form]) => form.options?.["json"]?.description))(
+  "muster %s prints JSON that fits its schema, also for a wrong command line",
+  async (line, form, { usageCode }) => {
+    const schema = await schemaOf(form);
+    const [words, ...codes] = RUNS[line]!;
+    const ran = await muster(`${line} --json ${words}`.trim());
+    expect(codes, ran.stdout + ran.stderr).toContain(ran.code);
+    expect(schema.safeParse(JSON.parse(ran.stdout)).error).toBeUndefined();
+    const wrong = await muster(`${line} --nosuch --json`);
+    expect(wrong.code).toBe(usageCode);
+    expect(schema.parse(JSON.parse(wrong.stdout))).toMatchObject({
+      ok: false,
+      exitCode: usageCode,
+      error: "unknown option '--nosuch'; see --help",
+    });
+  },
+);
+
+test.each([
+  ["apply more.yaml", 1],
+  ["drill web", 2],
+])("without a terminal, muster %s refuses instead of asking", async (line, code) => {
+  const ran = await muster(line);
+  expect([ran.code, ran.stderr]).toEqual([code, expect.stringContaining("--yes")]);
+});
+
+test("--json-lines gives each step, and then the result", async () => {
+  const { stdout } = await muster("drill web --dry-run --json-lines");
+  const lines = stdout
+    .trimEnd()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  const { ok, plan } = lines.pop();
+  expect([ok, lines.map(({ step }) => step)]).toEqual([true, plan.filter(Boolean)]);
+  expect(lines).not.toBeEmpty();
+});
+
+test("--quiet prints only when something is wrong", async () => {
+  expect(await muster("diff web.yaml --quiet")).toEqual({ code: 0, stdout: "", stderr: "" });
+  expect((await muster("diff more.yaml --quiet")).stdout).toContain("more");
+});
+
+test("muster --help fits on a screen", async () => {
+  const lines = (await muster("--help")).stdout.split("\n");
+  expect(lines.length).toBeLessThanOrEqual(24);
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
+});

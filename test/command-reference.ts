@@ -1,0 +1,58 @@
+/** The manual's reference of muster's own commands, from their declarations. test/reference.ts writes it. */
+import { commands, ownCommands } from "../cmd/commands.ts";
+import {
+  type Form,
+  JOB_OPTIONS,
+  optionRows,
+  paragraphsOf,
+  synopsisOf,
+  visibleForms,
+} from "../internal/command-support/program/mod.ts";
+import { CommonResult, keysOf } from "../internal/command-support/program/result-schema.ts";
+
+const code = (text: string): string => `\`${text}\``;
+const common = optionRows(JOB_OPTIONS);
+const isCommon = (row: string[]): boolean => common.some((each) => `${each}` === `${row}`);
+
+function prose(about: string | undefined): string[] {
+  return paragraphsOf(about).map(({ text, isLiteral }) =>
+    isLiteral ? `\`\`\`\n${text}\n\`\`\`` : text,
+  );
+}
+
+async function formPart(name: string, verb: string, form: Form): Promise<string[]> {
+  const rows = optionRows(form.options);
+  const usual = rows.filter(isCommon).map(([written]) => code(written));
+  const keys = (await keysOf(form)).map(code).join(", ");
+  const items = [
+    ...rows.filter((row) => !isCommon(row)).map(([written, about]) => `${code(written)}: ${about}`),
+    ...(usual.length > 0 ? [`Common options: ${usual.join(", ")}`] : []),
+    ...(keys === "" ? [] : [`${form.document ? "Its own JSON has" : "Its JSON adds"} ${keys}`]),
+  ];
+  return [
+    `**${code(synopsisOf(name, verb, form))}**`,
+    ...prose(form.about),
+    items.map((item) => `* ${item}`).join("\n"),
+  ];
+}
+
+async function commandParts(): Promise<string> {
+  const blocks: string[] = [];
+  for (const [name, declared] of await ownCommands()) {
+    blocks.push(`## muster ${name}`, `It ${commands[name]!.summary}.`, ...prose(declared.about));
+    for (const [verb, form] of visibleForms(declared))
+      blocks.push(...(await formPart(name, verb, form)));
+    const codes = Object.entries(declared.exitCodes).map(
+      ([number, text]) => `**${number}** ${text}`,
+    );
+    blocks.push(`Exit codes: ${codes.join("; ")}.`);
+  }
+  return `${blocks.filter(Boolean).join("\n\n")}\n`;
+}
+
+export const COMMAND_PARTS = {
+  "own-commands": await commandParts(),
+  "common-json": Object.entries(CommonResult.shape)
+    .map(([key, { description }]) => `* ${code(key)}: ${description}.\n`)
+    .join(""),
+};
