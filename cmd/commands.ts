@@ -1,5 +1,10 @@
 import type { Command, Declaration } from "../internal/command-support/program/mod.ts";
 
+function daily(name: keyof typeof import("./daily/main.ts"), summary: string): Command {
+  const load: Command["load"] = async () => ({ main: (await import("./daily/main.ts"))[name] });
+  return { summary, load, subcommand: true };
+}
+
 /** Every command by name. Keep each group sorted. */
 export const commands: Record<string, Command> = {
   // The daemons and our own subcommands.
@@ -166,6 +171,20 @@ export const commands: Record<string, Command> = {
   top: {
     summary: "shows the status live in a terminal",
     load: () => import("./top/main.ts"),
+    subcommand: true,
+  },
+  // Daily work.
+  maintenance: daily("maintenance", "has the cluster leave a service, a node or everything alone"),
+  move: daily("move", "moves a service to another node"),
+  restart: daily("restart", "restarts a service"),
+  standby: daily("standby", "moves all services away from a node"),
+  start: daily("start", "starts a service that was stopped"),
+  stop: daily("stop", "stops a service, and keeps it stopped"),
+  unmaintenance: daily("unmaintenance", "ends a maintenance"),
+  unstandby: daily("unstandby", "lets a node run services again"),
+  undo: {
+    summary: "shows the last changes of the configuration, and takes one back",
+    load: () => import("./daily/undo.ts"),
     subcommand: true,
   },
   // Fence agents.

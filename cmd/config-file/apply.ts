@@ -10,6 +10,7 @@ import {
   type Result,
   shell,
 } from "../../internal/base/mod.ts";
+import { isDisabledItself } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   DRY_RUN_OPTION,
@@ -243,8 +244,22 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
   const code = await withClock(async (clock) =>
     report(plan, await applyPlan(env, planned, options, clock), request),
   );
+  if (code === Exit.ok && !request.json) await noteDisabled(env, planned.prepared.draft.listed);
   if (code !== Exit.ok && request.waitS !== null && !request.json) errOut(await lastLinesOf(null));
   return code;
+}
+
+/** A file leaves it to the administrator whether a resource is disabled, so applying it starts none of these. */
+async function noteDisabled(env: PcsEnvironment, listed: ReadonlySet<string>): Promise<void> {
+  const cib = await env.cib.read();
+  if (!cib.ok || env.cib.standIn === true) return;
+  const disabled = [...cib.value.ensure("configuration").ensure("resources").walk()]
+    .filter((each) => listed.has(each.id) && isDisabledItself(each))
+    .map(({ id }) => id);
+  if (disabled.length > 0)
+    complain(
+      `Note: These resources are disabled, and stay stopped until 'muster start': ${disabled.join(", ")}`,
+    );
 }
 
 function report(

@@ -1,2 +1,3 @@
 export { changeSummary } from "./summary.ts";
+export { type SavedVersion, takeBack, type Undoable, undoableChanges } from "./undo.ts";
 export { editMessage, isResource, isSetting, type Wording, wordingOf } from "./wording.ts";

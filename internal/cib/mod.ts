@@ -69,7 +69,7 @@ export {
   type CibStamp,
   formatLastWritten,
 } from "./request.ts";
-export { enabledTogether, managedTogether } from "./resource-family.ts";
+export { enabledTogether, isDisabledItself, managedTogether } from "./resource-family.ts";
 export * from "./rules/mod.ts";
 export * from "./schema/mod.ts";
 export { isSection } from "./sections.ts";

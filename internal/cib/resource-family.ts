@@ -20,3 +20,13 @@ export function managedTogether(resource: Element): Element[] {
   const inside = inner(resource);
   return [resource, ...around, ...inside, ...inside.flatMap(inner)];
 }
+
+/** Whether its own meta attributes keep it stopped. Those of what holds it may do so too. */
+export function isDisabledItself(resource: Element): boolean {
+  return resource
+    .elements("meta_attributes")
+    .flatMap((set) => set.elements("nvpair"))
+    .some(
+      (pair) => pair.get("name") === "target-role" && /^stopped$/i.test(pair.get("value") ?? ""),
+    );
+}

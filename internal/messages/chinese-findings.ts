@@ -88,6 +88,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "demote-stops-clone.effect": "一次降级失败也会停止健康的实例。",
   "demote-stops-clone.next": "请将降级操作的 on-fail 设为 stop 以外的值。",
   "demote-stops-clone.text": "{id} 的降级操作设置了 on-fail=stop",
+  "disabled.next": "启动之前，它将保持停止状态。",
+  "disabled.text": "{subject} 已禁用",
   "disconnected.next": "它需要通电、运行 pacemaker_remote，并启用其连接资源。",
   "disconnected.text": "{subject} 已离线",
   "disk-space.effect": "磁盘写满后，节点无法保存配置，代理也会失败。",

@@ -108,6 +108,8 @@ export const ENGLISH_FINDINGS = {
   "demote-stops-clone.effect": "One failed demotion stops the healthy instances too.",
   "demote-stops-clone.next": "Set on-fail of the demote operation to a value other than stop.",
   "demote-stops-clone.text": "{id} has on-fail=stop for its demotion",
+  "disabled.next": "It stays stopped until you start it.",
+  "disabled.text": "{subject} is disabled",
   "disconnected.next":
     "Check that the node is on, that pacemaker_remote runs there, and that its connection resource is enabled.",
   "disconnected.text": "{subject} is offline",

@@ -23,9 +23,10 @@ export { authfileOf, BOOTH_FOLDER, isBoothFileName, parseBoothConf } from "./boo
 export { hardness, scoreValue, timeInterval } from "./checks/mod.ts";
 export { exportAttributes, primaryRole } from "./cib/attributes.ts";
 export { checkId, IdProvider, type IdSource } from "./cib/ids.ts";
+export { savedConfigurations } from "./config/checkpoint.ts";
 export { runOnCopy } from "./dry-run/on-copy.ts";
 export type { Prediction } from "./dry-run/predict.ts";
-export { predict } from "./dry-run/predict.ts";
+export { predict, predictionText } from "./dry-run/predict.ts";
 export { type Supposition, whatIf } from "./dry-run/what-if.ts";
 export { type PcsContext, quietContext } from "./frame/context.ts";
 export type {
@@ -42,7 +43,7 @@ export type {
   ToolResult,
 } from "./frame/environment.ts";
 export { GetoptError, parseLine } from "./frame/getopt.ts";
-export { localNow } from "./frame/local-time.ts";
+export { localNow, localText } from "./frame/local-time.ts";
 export { formatReport, type Report, Reporter } from "./frame/report.ts";
 export type { Noun } from "./frame/route.ts";
 export {

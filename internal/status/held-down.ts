@@ -53,7 +53,9 @@ export function byCause({ resources }: Facts, findings: Finding[]): Finding[] {
     const isDisabled = root?.disabled && root.id !== first.subject;
     told.set(first, isDisabled ? behind(root, first, others) : together(first, others));
   }
-  return findings.flatMap((each) => told.get(each) ?? []);
+  const causes = [...told.values()].flatMap((each) => each.causes ?? []);
+  // The finding about what a disabled resource holds down names that resource already.
+  return findings.flatMap((each) => (causes.includes(each.id) ? [] : (told.get(each) ?? [])));
 }
 
 function together(first: Finding, others: Finding[]): Finding {

@@ -30,6 +30,15 @@ export function* ofInstances({ nodes }: Facts, resource: ResourceState): Generat
     yield finding("promotions-missing", id);
 }
 
+/** A service that somebody has stopped is easily forgotten. A disabled fence device has findings of its own. */
+export function ofDisabled({ resources }: Facts): Finding[] {
+  const stopped = resources.filter(
+    (each) => each.disabled && each.instances.length === 0 && nounOf(each) === "resource",
+  );
+  const ids = new Set(stopped.map(({ id, disabledBy }) => disabledBy ?? id));
+  return [...ids].map((id) => finding("disabled", id, ["resource", "enable", id]));
+}
+
 export function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {
   const { id, instances } = resource;
   const failure = facts.failures.find((each) => each.resource === id);

@@ -76,6 +76,7 @@ export const FINDINGS = {
   leaving: ["notice", "observed", "node"],
   standby: ["notice", "observed", "node"],
   "standby-until-reboot": ["notice", "observed", "node"],
+  disabled: ["notice", "observed", "resource"],
   "instances-stopped": ["notice", "observed", "resource"],
   "promotions-missing": ["notice", "observed", "resource"],
   moved: ["notice", "computed", "resource"],

@@ -142,6 +142,15 @@ const RUNS: Record<string, [string, ...number[]]> = {
   "sandbox cut": ["nosuch", 1],
   status: ["--wait 1", 0, 1, 3],
   top: ["", 0],
+  maintenance: ["web --dry-run", 0],
+  move: ["web --dry-run", 0],
+  restart: ["web --dry-run", 0],
+  standby: ["node2 --dry-run", 0],
+  start: ["web --dry-run", 0],
+  stop: ["web --dry-run", 0],
+  unmaintenance: ["--all --dry-run", 0],
+  unstandby: ["node2 --dry-run", 0],
+  undo: ["--list", 0],
 };
 
 test("only the commands that pass on another program's output lack --json", () => {

@@ -25,7 +25,7 @@ const having = (web: Partial<ResourceState>): Facts => ({
 
 test.each<[string, string, Facts]>([
   ["ok", "", having({})],
-  ["ok", "", having({ ...DOWN, disabled: true })],
+  ["ok", "disabled", having({ ...DOWN, disabled: true })],
   ["warning", "unmanaged", having({ managed: false })],
   ["critical", "multiply-active unmanaged", having({ ...TWICE, multiplyActive: true })],
   ["warning", "unmanaged", having({ ...TWICE, cloned: true })],

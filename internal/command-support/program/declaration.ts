@@ -83,12 +83,6 @@ export function waitOption(
   return { wait: { type: "string", valueHint: "SECONDS", bare, description } };
 }
 
-/** The exit codes of every command that has no older ones to keep. */
-export const USUAL_EXIT = {
-  exitCodes: { 0: "done", 1: "failed", 2: "not started, or a wrong command line" },
-  usageCode: 2,
-} as const;
-
 export interface Argument {
   name: string;
   isOptional: boolean;

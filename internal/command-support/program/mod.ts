@@ -2,7 +2,13 @@
 export { author } from "./author.ts";
 export { CLOCK, thisRunner, withClock } from "./clock.ts";
 export { closeCommand } from "./closing.ts";
-export { type Command, commandNamed, runCommand, useCommands } from "./command-table.ts";
+export {
+  type Command,
+  type CommandMain,
+  commandNamed,
+  runCommand,
+  useCommands,
+} from "./command-table.ts";
 export { reportDefect, reportUncaught } from "./crash.ts";
 export * from "./declaration.ts";
 export { fileErrorText, numberedFileError } from "./file-errors.ts";

@@ -1,7 +1,8 @@
-import { isTrue } from "../../base/mod.ts";
+import { isTrue, ok, type Result } from "../../base/mod.ts";
 import { ROLLING_SET } from "../../cib/mod.ts";
 import { decodeXml, type Element, parseXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
+import type { PcsEnvironment } from "../frame/environment.ts";
 import { lineEdits } from "../frame/line-edits.ts";
 import { localText } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
@@ -12,6 +13,8 @@ type Arguments = [context: PcsContext, argv: string[], options: Options];
 
 /** Where the cluster keeps earlier versions of its configuration. */
 const FOLDER = "/var/lib/pacemaker/cib";
+
+const MOST_READ = 50;
 
 /** `config checkpoint [list]`. */
 export async function checkpointList(...[context, argv, options]: Arguments): Promise<void> {
@@ -29,6 +32,24 @@ export async function checkpointList(...[context, argv, options]: Arguments): Pr
   for (const { number, changedMs } of checkpoints) {
     context.print(`checkpoint ${number}: date ${localText(context.env, changedMs)}`);
   }
+}
+
+/** The newest checkpoints that can be read, and the stored CIB; oldest first. */
+export async function savedConfigurations(
+  env: PcsEnvironment,
+): Promise<Result<{ cib: Element; atMs: number }[]>> {
+  const files = await env.systemFolder(FOLDER);
+  if (!files.ok) return files;
+  const newest = files.value
+    .filter(({ name }) => /^cib(-\d+\.raw|\.xml)$/.test(name))
+    .sort((a, b) => a.changedMs - b.changedMs)
+    .slice(-MOST_READ);
+  const saved = [];
+  for (const { name, changedMs } of newest) {
+    const cib = await readSaved(env, name);
+    if (typeof cib !== "string") saved.push({ cib, atMs: changedMs });
+  }
+  return ok(saved);
 }
 
 /** `config checkpoint view N`. */
@@ -98,13 +119,15 @@ export async function checkpointRestore(...[context, argv, options]: Arguments):
   for (const pause of begun) context.report.warning(`The restore brings back ${pause}`);
 }
 
-/** Each standby and maintenance of a configuration, in words. Somebody may be relying on it for repairs. */
+/** Each standby, maintenance and disabled resource of a configuration, in words. Somebody may be relying on it for repairs. */
 function pausesIn(configuration: Element | null): string[] {
   return (configuration?.descendants("nvpair") ?? []).flatMap((pair) => {
     const [name, value, owner] = [pair.get("name"), pair.get("value"), pair.parent!.parent!];
     if (name === "maintenance-mode" && isTrue(value)) return "the maintenance mode of the cluster";
     if (owner.name !== "node" && pair.parent!.name !== "meta_attributes") return [];
     const whose = owner.get("uname") ?? (owner.id || "all resources");
+    if (name === "target-role" && /^stopped$/i.test(value ?? ""))
+      return `the disabled state of ${whose}`;
     if (name === "is-managed" && !isTrue(value)) return `the unmanaged state of ${whose}`;
     return (name === "standby" || name === "maintenance") && isTrue(value)
       ? `the ${name} of ${whose}`
@@ -112,11 +135,15 @@ function pausesIn(configuration: Element | null): string[] {
   });
 }
 
-async function readCheckpoint(context: PcsContext, number: string): Promise<Element | string> {
-  const path = `${FOLDER}/cib-${number}.raw`;
-  const bytes = await context.env.systemBytes(path);
+function readCheckpoint({ env }: PcsContext, number: string): Promise<Element | string> {
+  return readSaved(env, `cib-${number}.raw`);
+}
+
+async function readSaved(env: PcsEnvironment, name: string): Promise<Element | string> {
+  const path = `${FOLDER}/${name}`;
+  const bytes = await env.systemBytes(path);
   // Only the reading as text tells why a file cannot be read.
-  const text = bytes === null ? await context.env.systemFile(path) : decodeXml(bytes);
+  const text = bytes === null ? await env.systemFile(path) : decodeXml(bytes);
   if (!text.ok) return text.error;
   const parsed = parseXml(text.value);
   return parsed.ok ? parsed.value : parsed.error.message;

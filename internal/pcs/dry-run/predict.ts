@@ -93,14 +93,10 @@ async function foresee(trial: Trial): Promise<Forecast | null> {
 }
 
 /** Empty for a command that is refused before it does anything: its error says all. */
-export function predictionText({
-  code,
-  configuration,
-  files,
-  effects,
-  forecast,
-  unknowns,
-}: Prediction): string {
+export function predictionText(
+  { code, configuration, files, effects, forecast, unknowns }: Prediction,
+  isDryRun = true,
+): string {
   const parts = [
     paragraph("Changes of the configuration:", configuration),
     ...files.map(({ path, lines }) => paragraph(`Changes of ${path}:`, lines)),
@@ -112,6 +108,6 @@ export function predictionText({
   if (unknowns.length > 0) parts.push(paragraph("What cannot be predicted:", unknowns));
   if (code !== 0)
     parts.push([`The command would fail with exit code ${code}, after doing the above.`]);
-  parts.push(["Dry run: nothing was done."]);
+  if (isDryRun) parts.push(["Dry run: nothing was done."]);
   return `${parts.map((part) => part.join("\n")).join("\n\n")}\n`;
 }

@@ -79,10 +79,18 @@ export class Options {
     return this.given.get("--wait") ?? null;
   }
 
+  /** The verb has no format of its own, so `--output-format json` is for the report of its dry run. */
+  formatsDryRun = false;
+
   /** Refuses every option but those named. `--debug` is always allowed. */
   allowOnly(supported: readonly string[], changedIn: string | null = null): void {
+    this.formatsDryRun ||=
+      this.has("--dry-run") &&
+      this.given.get("--output-format") === "json" &&
+      !supported.includes("--output-format");
+    const always = ["--debug", "--dry-run", ...(this.formatsDryRun ? ["--output-format"] : [])];
     const wrong = [...this.given.keys()].filter(
-      (option) => option !== "--debug" && option !== "--dry-run" && !supported.includes(option),
+      (option) => !always.includes(option) && !supported.includes(option),
     );
     if (wrong.length === 0) return;
     const hint =

@@ -105,14 +105,14 @@ export async function runPcs(
   output: Output,
 ): Promise<number> {
   if (!invocation.options.has("--dry-run")) return runVerb(invocation, env, output);
-  const asData = env.variable("MUSTER_DRY_RUN_FORMAT") === "json";
-  const prediction = await predictPcs(
-    invocation,
-    env,
-    asData ? { ...output, out: output.err } : output,
-  );
+  const asData = (): boolean =>
+    invocation.options.formatsDryRun || env.variable("MUSTER_DRY_RUN_FORMAT") === "json";
+  const prediction = await predictPcs(invocation, env, {
+    ...output,
+    out: (text) => (asData() ? output.err(text) : output.out(text)),
+  });
   const { predictionText } = await import("../dry-run/predict.ts");
-  output.out(asData ? `${JSON.stringify(prediction)}\n` : predictionText(prediction));
+  output.out(asData() ? `${JSON.stringify(prediction)}\n` : predictionText(prediction));
   return prediction.code;
 }
 

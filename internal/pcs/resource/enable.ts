@@ -1,4 +1,5 @@
-import { enabledTogether } from "../../cib/mod.ts";
+import { shell } from "../../base/mod.ts";
+import { enabledTogether, isDisabledItself } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { notFound, RESOURCE_TAGS } from "../cib/find.ts";
 import { IdProvider } from "../cib/ids.ts";
@@ -38,6 +39,7 @@ export async function enableResources(
   context.report.all(reports);
   const all = new Set(elements.flatMap(enabledTogether));
   await setTargetRole(context, cib, [...all], "");
+  if (context.cibIsInEffect) warnOfDisabledMembers(context, elements);
   await context.pushCib(wait);
   if (wait >= 0) {
     await expectState(
@@ -46,6 +48,17 @@ export async function enableResources(
       true,
     );
   }
+}
+
+/** Enabling a group leaves the members as they are, and each keeps those behind it stopped too. */
+function warnOfDisabledMembers(context: PcsContext, elements: readonly Element[]): void {
+  const ids = elements
+    .flatMap((element) => [...element.walk()].filter(isDisabledItself))
+    .map(({ id }) => id);
+  if (ids.length === 0) return;
+  context.report.warning(
+    `${formatList(ids)} ${plural(ids, "is")} still disabled. Run '${shell`pcs resource enable ${ids}`}'`,
+  );
 }
 
 /** Sets or clears the wish to be stopped; a resource the cluster does not know is an error. */

@@ -1,0 +1,227 @@
+/**
+ * Takes back one change of the configuration, and leaves later ones alone. Restoring a checkpoint would
+ * also bring back what agents had written then, such as which replica has the newest data.
+ */
+import { err, ok, type Result } from "../base/mod.ts";
+import { findClusterOption, isApplyStop, isMoveOrBan, sameElement, writerOf } from "../cib/mod.ts";
+import type { Element } from "../xml/mod.ts";
+import { isResource } from "./wording.ts";
+
+/** A saved CIB. */
+export interface SavedVersion {
+  cib: Element;
+  atMs: number;
+}
+
+/** What one command did. It may have written several versions. */
+export interface Undoable {
+  before: Element;
+  after: Element;
+  atMs: number;
+  /** For a move or a restart: the version in between. Nothing of such a change is left to take back. */
+  passing?: Element;
+}
+
+/** A stop this long before a deletion is taken for a part of it. */
+const LONGEST_STOP_MS = 3_600_000;
+/** These only hold settings. Whether an empty one exists means nothing. */
+const HOLDERS = [
+  "cluster_property_set",
+  "instance_attributes",
+  "meta_attributes",
+  "utilization",
+  "rsc_defaults",
+  "op_defaults",
+  "node",
+];
+
+/** The administrators' changes between these versions, which are given and returned oldest first. */
+export function undoableChanges(versions: readonly SavedVersion[]): Undoable[] {
+  const changes: Undoable[] = [];
+  const settings = versions.map(({ cib }) => settingsOnly(cib));
+  for (let at = 1; at < versions.length; at += 1) {
+    const change = { before: settings[at - 1]!, after: settings[at]!, atMs: versions[at]!.atMs };
+    if (isSame(change.before, change.after)) continue;
+    const last = changes.at(-1);
+    if (last === undefined || last.passing !== undefined) changes.push(change);
+    else if (isMoveOrRestart(last, change))
+      changes.splice(-1, 1, { ...change, before: last.before, passing: last.after });
+    else if (isStopForDeletion(last, change))
+      changes.splice(-1, 1, { ...change, before: last.before });
+    else changes.push(change);
+  }
+  return changes;
+}
+
+/** Changes `cib`. The error is the id of something that a later change has touched too. */
+export function takeBack({ before, after }: Undoable, cib: Element): Result<void> {
+  const conflict = revert(configurationOf(before), configurationOf(after), configurationOf(cib));
+  return conflict === null ? ok(undefined) : err(conflict);
+}
+
+function configurationOf(cib: Element): Element {
+  return cib.ensure("configuration");
+}
+
+/** The cluster adds the entries of nodes by itself, so only their attributes count. */
+function isSame(a: Element, b: Element): boolean {
+  const isBareNode = (each: Element): boolean => each.name === "node" && each.first() === null;
+  const [first, second] = [a, b].map((cib) => configurationOf(without(cib, isBareNode)));
+  return sameElement(first!, second!);
+}
+
+/** A copy without the status, and without what programs write. */
+function settingsOnly(original: Element): Element {
+  const copy = original.clone();
+  copy.first("status")?.remove();
+  for (const element of [...copy.walk()].reverse())
+    if (element !== copy && (isOfProgram(element) || isEmptyHolder(element))) element.remove();
+  return copy;
+}
+
+function isEmptyHolder(element: Element): boolean {
+  const isHolder = HOLDERS.includes(element.name) && element.name !== "node";
+  return isHolder && element.first() === null && !element.has("id-ref");
+}
+
+function isOfProgram(element: Element): boolean {
+  if (element.name === "rsc_location") return writerOf("constraint", element.id) !== null;
+  if (element.name !== "nvpair") return isApplyStop(element);
+  const name = element.get("name") ?? "";
+  if (element.ancestor("node") !== null) return writerOf("attribute", name) !== null;
+  if (element.ancestor("crm_config") === null) return false;
+  const isOfCluster = ["cluster-name", "last-lrm-refresh"].includes(name);
+  return isOfCluster || findClusterOption(name)?.generated === true || !!writerOf("property", name);
+}
+
+/** A copy without the elements that `isLeftOut` chooses. */
+function without(cib: Element, isLeftOut: (element: Element) => boolean): Element {
+  const copy = cib.clone();
+  for (const element of [...copy.walk()].filter(isLeftOut)) element.remove();
+  return settingsOnly(copy);
+}
+
+function isTargetRole(element: Element): boolean {
+  return element.name === "nvpair" && element.get("name") === "target-role";
+}
+
+/**
+ * A move sets a constraint and removes it. A restart does the same with the target role, which it spells
+ * `stopped`, where `pcs resource disable` has `Stopped`.
+ */
+function isMoveOrRestart(first: Undoable, second: Undoable): boolean {
+  const isRestart = (each: Element): boolean =>
+    isTargetRole(each) && each.get("value") === "stopped";
+  const ids = new Set([...first.after.walk()].filter(isRestart).map(({ id }) => id));
+  const isPassing = (each: Element): boolean => isMoveOrBan(each) || ids.has(each.id);
+  return (
+    isSame(first.before, second.after) &&
+    isSame(without(first.before, isPassing), without(first.after, isPassing))
+  );
+}
+
+/** pcs disables resources, waits for their stop, and then deletes them. */
+function isStopForDeletion(first: Undoable, second: Undoable): boolean {
+  const kept = new Set([...second.after.walk()].filter(isResource).map(({ id }) => id));
+  const isOfDeleted = (each: Element): boolean => {
+    const owner = isTargetRole(each) ? each.parent?.parent : null;
+    return !!owner && isResource(owner) && !kept.has(owner.id);
+  };
+  return (
+    second.atMs - first.atMs < LONGEST_STOP_MS &&
+    isSame(without(first.before, isOfDeleted), without(first.after, isOfDeleted))
+  );
+}
+
+/** Children without an id are told apart by their place among their like. */
+function childrenOf(parent: Element): Map<string, Element> {
+  const children = new Map<string, Element>();
+  for (const child of parent.elements()) {
+    let key = `${child.name} ${child.id}`;
+    while (children.has(key)) key += "+";
+    children.set(key, child);
+  }
+  return children;
+}
+
+function emptied(element: Element): Element {
+  const copy = element.clone();
+  for (const child of copy.elements()) child.remove();
+  return copy;
+}
+
+/** Makes `now` as `before` wherever `after` differs from that. Returns the id of a conflict, or null. */
+function revert(before: Element, after: Element, now: Element): string | null {
+  const own = now.id || now.parent?.id || now.name;
+  for (const name of new Set([...before.attributeNames(), ...after.attributeNames()])) {
+    const [old, changed, present] = [before.get(name), after.get(name), now.get(name)];
+    if (old === changed || old === present) continue;
+    if (present !== changed) return own;
+    if (old === null) now.unset(name);
+    else now.set(name, old);
+  }
+  const [olds, changes] = [childrenOf(before), childrenOf(after)];
+  if (!revertOrder(olds, changes, now)) return own;
+  const presents = childrenOf(now);
+  for (const [key, added] of changes) {
+    const present = presents.get(key);
+    const conflict = olds.has(key) || present === undefined ? null : removeAdded(added, present);
+    if (conflict !== null) return conflict;
+  }
+  let place = 0;
+  for (const [key, old] of olds) {
+    const changed = changes.get(key);
+    let present = presents.get(key);
+    if (changed === undefined || !sameElement(old, changed)) {
+      // A node that has left the cluster does not come back by its entry.
+      const isNew = present === undefined && changed === undefined && old.name !== "node";
+      if (isNew) present = now.insert(place, old.clone());
+      else {
+        const conflict = revertChild(old, changed, present);
+        if (conflict !== null) return conflict;
+      }
+    }
+    if (present !== undefined) place = now.children.indexOf(present) + 1;
+  }
+  return null;
+}
+
+function revertChild(
+  old: Element,
+  changed: Element | undefined,
+  present: Element | undefined,
+): string | null {
+  const id = old.get("uname") ?? (old.id || old.name);
+  if (present === undefined) return id;
+  if (changed !== undefined) return revert(old, changed, present);
+  if (HOLDERS.includes(old.name)) return revert(old, emptied(old), present);
+  return sameElement(old, settingsOnly(present)) ? null : id;
+}
+
+function removeAdded(added: Element, present: Element): string | null {
+  if (!HOLDERS.includes(added.name)) {
+    if (!sameElement(added, settingsOnly(present))) return added.id || added.name;
+    present.remove();
+    return null;
+  }
+  const conflict = revert(emptied(added), added, present);
+  if (isEmptyHolder(present)) present.remove();
+  return conflict;
+}
+
+/** The order matters in a group and in a set. False if it has been changed again. */
+function revertOrder(
+  olds: Map<string, Element>,
+  changes: Map<string, Element>,
+  now: Element,
+): boolean {
+  const presents = childrenOf(now);
+  const [old, changed, present] = [olds, changes, presents].map((children) =>
+    [...children.keys()].filter((key) => olds.has(key) && changes.has(key) && presents.has(key)),
+  ) as [string[], string[], string[]];
+  if (`${old}` === `${changed}` || `${old}` === `${present}`) return true;
+  if (`${present}` !== `${changed}`) return false;
+  const copies = old.map((key) => presents.get(key)!.clone());
+  for (const [at, key] of present.entries()) presents.get(key)!.replaceWith(copies[at]!);
+  return true;
+}

@@ -1,0 +1,96 @@
+import { expect, test } from "bun:test";
+import { takeBack, undoableChanges } from "../../../internal/changes/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+
+function cib({ resources = "", constraints = "", node = "", properties = "" }): Element {
+  const parsed = parseXml(`<cib><configuration>
+    <crm_config><cluster_property_set id="options">${properties}</cluster_property_set></crm_config>
+    <nodes><node id="1" uname="n1"><instance_attributes id="n">${node}</instance_attributes></node></nodes>
+    <resources>${resources}</resources><constraints>${constraints}</constraints></configuration></cib>`);
+  if (!parsed.ok) throw new Error(parsed.error.message);
+  return parsed.value;
+}
+
+const pair = (name: string, value: string, id = name) =>
+  `<nvpair id="${id}" name="${name}" value="${value}"/>`;
+const primitive = (id: string, role = "") =>
+  `<primitive id="${id}">${role && `<meta_attributes id="${id}-meta">${pair("target-role", role, `${id}-role`)}</meta_attributes>`}</primitive>`;
+const group = (...ids: string[]) => ({
+  resources: `<group id="g">${ids.map((id) => primitive(id)).join("")}</group>`,
+});
+type State = Parameters<typeof cib>[0];
+
+const changesOf = (states: State[], apartMs = 1000) =>
+  undoableChanges(states.map((state, at) => ({ cib: cib(state), atMs: at * apartMs })));
+
+/** The last state without one change, or what is in the way. */
+function undone(states: State[], which = -1, apartMs?: number): string {
+  const now = cib(states.at(-1)!);
+  const taken = takeBack(changesOf(states, apartMs).at(which)!, now);
+  return taken.ok ? printXml(now) : `conflict: ${taken.error}`;
+}
+const text = (state: State) => printXml(cib(state));
+
+const DELETION = [
+  { resources: primitive("a") + primitive("b") + primitive("c") },
+  { resources: primitive("a") + primitive("b", "Stopped") + primitive("c") },
+  { resources: primitive("a") + primitive("c") },
+];
+
+test("a deleted resource comes back enabled, in its place", () => {
+  expect(undone(DELETION)).toBe(text(DELETION[0]!));
+});
+
+test("one that was disabled long before its deletion comes back disabled", () => {
+  expect(undone(DELETION, -1, 86_400_000)).toBe(text(DELETION[1]!));
+});
+
+test("later changes stay, and so does what agents have written since", () => {
+  const [old, now] = [pair("db-data-status", "LATEST"), pair("db-data-status", "DISCONNECT")];
+  const states = [
+    { node: old },
+    { node: now + pair("standby", "on") },
+    { node: now + pair("standby", "on"), resources: primitive("a") },
+  ];
+  expect(undone(states, 0)).toBe(text({ node: now, resources: primitive("a") }));
+});
+
+test("what only programs have changed is no change", () => {
+  const ban = '<rsc_location id="drbd-fence-by-handler-r0"/>';
+  const written = {
+    properties: pair("dc-version", "3"),
+    node: pair("master-db", "5"),
+    constraints: ban,
+  };
+  expect(changesOf([{}, written])).toEqual([]);
+});
+
+test("a setting that was changed again is not taken back", () => {
+  const states = ["1", "2", "3"].map((value) => ({ properties: pair("batch-limit", value) }));
+  expect(undone(states, 0)).toBe("conflict: batch-limit");
+  expect(undone(states, 1)).toBe(text(states[1]!));
+});
+
+test("a new resource that was changed since is not deleted", () => {
+  const states = [{}, { resources: primitive("a") }, { resources: primitive("a", "Started") }];
+  expect(undone(states, 0)).toBe("conflict: a");
+});
+
+test("the order of a group is taken back", () => {
+  expect(undone([group("a", "b"), group("b", "a"), group("b", "a", "c")], 0)).toBe(
+    text(group("a", "b", "c")),
+  );
+});
+
+test.each([
+  [
+    "a move",
+    { resources: primitive("a"), constraints: '<rsc_location id="cli-prefer-a"/>' },
+    [true],
+  ],
+  ["a restart", { resources: primitive("a", "stopped") }, [true]],
+  ["a stop and a start", { resources: primitive("a", "Stopped") }, [false, false]],
+])("whether %s leaves nothing to take back", (_, between, passing) => {
+  const steady = { resources: primitive("a") };
+  expect(changesOf([steady, between, steady]).map((each) => "passing" in each)).toEqual(passing);
+});
