@@ -1,6 +1,7 @@
 /** Gives the lines of one node's logs their time: they are stamped in local time, and without a year. */
 
 import { readableInterval } from "../base/mod.ts";
+import { ownTextOf } from "../events/mod.ts";
 import { say } from "../messages/mod.ts";
 import { byTime, is, type Line, type Remark } from "./line.ts";
 import { eventOfLine } from "./old-logs.ts";
@@ -37,7 +38,8 @@ function dated(node: string, matches: RegExpExecArray[], clock: NodeClock, remar
       remark(say("clock-set-back", { node, duration: readableInterval(ms - nextMs) }));
     }
     nextMs = ms;
-    const [pid, level, text] = [Number(match[6]), match[7]!, match[8]!.trimEnd()];
+    const [pid, level, text] = [Number(match[6]), match[7]!, ownTextOf(match[8]!.trimEnd())];
+    if (text === "") continue;
     lines.push({
       atMs: ms - stepsMs,
       node,

@@ -1,5 +1,6 @@
 import { hostname } from "node:os";
 import { DAEMON_FACILITY, printable } from "../../base/mod.ts";
+import { PacemakerLines, withOwnText } from "../../events/mod.ts";
 import type { Log, LogLevel } from "../../ports/mod.ts";
 import { localZone } from "../os/libc-zone.ts";
 import { eventLine } from "./event-store.ts";
@@ -43,9 +44,9 @@ export interface DaemonLog extends Log {
 export function openLog(options: LogOptions): DaemonLog {
   const fileRank = ORDER.indexOf(options.fileLevel);
   const errorRank = options.errorLevel === null ? -1 : ORDER.indexOf(options.errorLevel);
-  const where = `${options.nodeName ?? hostname()} ${options.program} [${process.pid}]`;
-  const fileLine = (level: LogLevel, text: string): string =>
-    `${logStamp()} ${where} ${level}: ${text}\n`;
+  const node = options.nodeName ?? hostname();
+  const fileLine = (level: LogLevel, text: string, program = options.program): string =>
+    `${logStamp()} ${node} ${program} [${process.pid}] ${level}: ${text}\n`;
   const journal = new LineQueue({
     sink: descriptorSink(2),
     gap: (text) => journalLine("warning", text),
@@ -58,11 +59,11 @@ export function openLog(options: LogOptions): DaemonLog {
       onFailure: ({ message }) =>
         journal.add(journalLine("error", `The log file cannot be written for now: ${message}`)),
     });
-  const write = (level: LogLevel, message: string): void => {
+  const write = (level: LogLevel, message: string, program = options.program): void => {
     const rank = ORDER.indexOf(level);
-    if (rank <= fileRank) file?.add(fileLine(level, oneLine(message)));
+    if (rank <= fileRank) file?.add(fileLine(level, oneLine(message), program));
     if (rank > errorRank) return;
-    if (!toSyslog(options, level, oneLine(message)))
+    if (!toSyslog({ ...options, program }, level, oneLine(message)))
       journal.add(journalLine(level, oneLine(message)));
   };
   const events =
@@ -75,10 +76,21 @@ export function openLog(options: LogOptions): DaemonLog {
   const repeats = new Map<LogLevel, Repeats>(
     COUNTED.map((level) => [level, new Repeats((text) => write(level, text))]),
   );
+  const admits = (level: LogLevel, message: string): boolean =>
+    repeats.get(level)?.admits(oneLine(message)) ?? true;
+  const pacemaker = new PacemakerLines();
   return {
     write(level, message, event) {
       if (event !== undefined) events?.add(eventLine(event));
-      if (repeats.get(level)?.admits(oneLine(message)) ?? true) write(level, message);
+      const lines = event === undefined ? [] : pacemaker.of(event, localDate);
+      const standIn = level === "debug" || lines[0]?.isExtra ? undefined : lines[0];
+      if (standIn === undefined && admits(level, message)) write(level, message);
+      for (const line of lines) {
+        const own = line === standIn ? message : "";
+        // Pacemaker's line may have a date, so it is counted by ours.
+        if (admits(line.level, own || `${line.program}: ${message}`))
+          write(line.level, withOwnText(line.text, own), line.program);
+      }
     },
     flush() {
       for (const each of repeats.values()) each.flush();
@@ -119,4 +131,11 @@ const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 export function logStamp(nowMs: number = Date.now()): string {
   const local = new Date(nowMs + localZone(nowMs / 1000).offset * 1000);
   return `${MONTHS[local.getUTCMonth()]} ${local.toISOString().slice(8, 23).replace("T", " ")}`;
+}
+
+/** Local time, as `Mon Nov 23 11:40:07 2026`. */
+function localDate(): string {
+  const nowMs = Date.now();
+  const local = new Date(nowMs + localZone(nowMs / 1000).offset * 1000);
+  return `${local.toUTCString().slice(0, 3)} ${logStamp(nowMs).slice(0, -4)} ${local.getUTCFullYear()}`;
 }

@@ -2,7 +2,7 @@
 
 import { isTrue } from "../../base/mod.ts";
 import { healthCheckOf, parseCheckAttribute, statesOf, transientPairsOf } from "../../cib/mod.ts";
-import type { ClusterEvent, EventOf } from "../../events/mod.ts";
+import { type ClusterEvent, type EventOf, withOwnText } from "../../events/mod.ts";
 import { missedForMs, parseReport } from "../../health/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
@@ -37,6 +37,15 @@ export function* attributeEvents(before: Element, after: Element): Iterable<Clus
     if (endsPromotion || inRules.has(name) || name === "standby" || name.startsWith("#health"))
       yield change;
   }
+}
+
+/** Pacemaker's line for each fail count that has changed. Log watchers search for it. */
+export function* failCountLines(before: Element, after: Element): Iterable<string> {
+  for (const [{ node, name, from, to }, isLast] of attributeChanges(before, after))
+    if (name.startsWith("fail-count-") && !isLast)
+      yield withOwnText(
+        `Setting ${name}[${node}] in instance_attributes: ${from ?? "(unset)"} -> ${to ?? "(unset)"}`,
+      );
 }
 
 /** The checks that have begun or ceased to fail. */

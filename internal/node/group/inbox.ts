@@ -9,6 +9,7 @@ import {
   attributeEvents,
   changesOnlyReports,
   checkEvents,
+  failCountLines,
   ticketEvents,
 } from "./condition-events.ts";
 import type { OuterMessage } from "./group.ts";
@@ -82,7 +83,9 @@ export class Inbox {
       ...(reason === "client" ? ticketEvents(before, after) : []),
     ];
     for (const event of events) this.#parts.effects.record(event);
-    if (reason === "attributes") this.recordChecks(true);
+    if (reason !== "attributes") return;
+    for (const line of failCountLines(before, after)) this.#parts.effects.log("notice", line);
+    this.recordChecks(true);
   }
 
   /** The failures in a copy that was adopted are no news: they may have ended long ago. */
