@@ -26,6 +26,11 @@ need it on every node that uses them, so make it a clone.
 <shortdesc lang="en">Start without fencing</shortdesc>
 <content type="string" default="false"/>
 </parameter>
+<parameter name="allow_fencing_disabled">
+<longdesc lang="en">The same as allow_stonith_disabled, under its name since Pacemaker 3.0.2.</longdesc>
+<shortdesc lang="en">Start without fencing</shortdesc>
+<content type="string" default="false"/>
+</parameter>
 </parameters>
 <actions>
 <action name="start" timeout="90s"/>
@@ -99,7 +104,8 @@ is_ready() {
 controld_start() {
     controld_monitor && return
     check_programs
-    is_true "$OCF_RESKEY_allow_stonith_disabled" || is_true "$(property stonith-enabled true)" ||
+    is_true "$OCF_RESKEY_allow_stonith_disabled" || is_true "${OCF_RESKEY_allow_fencing_disabled:-}" ||
+        is_true "$(property stonith-enabled true)" ||
         fail $OCF_ERR_CONFIGURED "DLM needs fencing, but the cluster property stonith-enabled is false"
     [ "$(property no-quorum-policy stop)" = freeze ] ||
         echo "A node without quorum cannot unmount a shared file system: set no-quorum-policy=freeze" >&2

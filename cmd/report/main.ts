@@ -54,6 +54,8 @@ const TOOL: ToolInfo = {
     flagOption("corosync", "C", "The cluster uses Corosync", IGNORED),
     flagOption("no-search", "M", "Do not search for logs", IGNORED),
     flagOption("sos-mode", "", "Called by sos", IGNORED),
+    // Azure's tests for SAP give -yes, which the original reads as an unknown -y and -e s.
+    { long: "yes", short: "y" },
     { long: "cts", short: "T", value: "text" },
     { long: "cts-log", value: "text" },
   ],
@@ -115,9 +117,13 @@ function readRequest(options: ParsedOptions): ReportRequest {
   };
 }
 
-/** `YYYY-M-D[ H:M[:S]]` in this machine's time zone. */
+/** `YYYY-M-D[ H:M[:S]]`, also with slashes, or `H:M[:S]` of today; in this machine's time zone. */
 function localTime(text: string): number {
-  const match = /^(\d{4})-(\d\d?)-(\d\d?)(?:[ T]+(\d\d?):(\d\d?)(?::(\d\d?))?)?$/.exec(text.trim());
+  const today = new Date(Date.now() + localOffset(Date.now() / 1000) * 1000)
+    .toISOString()
+    .slice(0, 10);
+  const whole = text.trim().replace(/^(?=\d\d?:)/, `${today} `);
+  const match = /^(\d{4})[-/](\d\d?)[-/](\d\d?)(?:[ T]+(\d\d?):(\d\d?)(?::(\d\d?))?)?$/.exec(whole);
   const [year, month, day, hour, minute, second] = [1, 2, 3, 4, 5, 6].map((i) =>
     (match?.[i] ?? "0").padStart(2, "0"),
   );

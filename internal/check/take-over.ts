@@ -10,6 +10,7 @@ import {
   unsupportedLink,
 } from "../corosync-conf/mod.ts";
 import { mentions } from "./mentions.ts";
+import { OTHER_PROGRAM_CHECKS } from "./other-programs.ts";
 import { PACEMAKER_2_CHECKS } from "./pacemaker-2.ts";
 import { configuredResources, resourcesUsing } from "./resources.ts";
 import { SBD_CHECKS } from "./sbd.ts";
@@ -205,6 +206,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
     find: (facts) =>
       enabled(facts, ["corosync-notifyd.service", "crm_mon.service"], facts.ownUnits),
   },
+  ...OTHER_PROGRAM_CHECKS,
   {
     id: "process-monitoring",
     title: "monitoring that looks for Pacemaker's processes",

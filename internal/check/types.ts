@@ -20,6 +20,11 @@ export interface MachineFacts {
   /** The variables of `/etc/default/pacemaker` and `/etc/sysconfig/pacemaker`. */
   pacemakerSettings?: Record<string, string>;
   fips?: boolean;
+  /** muster's ring runs here. */
+  usesMuster?: boolean;
+  /** Before a take-over: the running programs that use Pacemaker's libraries, and that muster does not replace. */
+  libraryUsers?: string[];
+  hasCockpitApplication?: boolean;
 }
 
 /** For a CIB that need not belong to this machine. */

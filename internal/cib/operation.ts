@@ -204,11 +204,16 @@ function finish(
 /** The oldest schema allows only the time. No digest covers these, so members may differ in them. */
 function putStamp(root: Element, stamp: CibStamp): void {
   const timeOnly = hasSchemaBefore(root, 1, 2);
+  // Performance Co-Pilot reads the time from the sixth attribute, where Pacemaker has it.
+  const later = root.has("cib-last-written") ? [] : root.attributeNames().slice(5);
+  const moved = later.map((name) => [name, root.get(name)!] as const);
+  for (const name of later) root.unset(name);
+  root.set("cib-last-written", stamp.lastWritten);
+  for (const [name, value] of moved) root.set(name, value);
   for (const part of ["origin", "client", "user"] as const) {
     if (timeOnly) root.unset(`update-${part}`);
     else root.set(`update-${part}`, stamp[part]);
   }
-  root.set("cib-last-written", stamp.lastWritten);
 }
 
 /** A patch or an XPath reaches beyond the scope that its request names. */

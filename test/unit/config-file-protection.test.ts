@@ -1,5 +1,7 @@
 /** An apply does not take the cluster's protection away unasked. */
+
 import { expect, test } from "bun:test";
+import { loadFile } from "../../internal/config-file/format/load.ts";
 import { fillExample } from "../../internal/config-file/mod.ts";
 import { MemoryCluster } from "../harness/config-file.ts";
 import { paperCluster } from "../harness/paper-cluster.ts";
@@ -84,4 +86,8 @@ test("neither a new device in place of the old one, nor a cluster that had none,
     [WEB, "properties: {stonith-enabled: false}"],
   ])
     expect((await (await clusterWith(base!)).apply(text!, PRUNE)).plan.unfenced).toEqual([]);
+});
+
+test("a scope without a value is refused, since --prune would take it for the whole cluster", () => {
+  expect(loadFile("scope:\nresources: {}")).toMatchObject({ ok: false, error: [{ key: "scope" }] });
 });

@@ -1,6 +1,6 @@
 /** `muster check --take-over` on the files of a node, and the commands of pcs that repeat it. */
 import { describe, expect, test } from "bun:test";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { ok, type Result } from "../../internal/base/mod.ts";
@@ -41,7 +41,8 @@ function withRoot<T>(files: Files, use: (root: string) => T): T {
   try {
     for (const [path, text] of Object.entries(files)) {
       mkdirSync(dirname(root + path), { recursive: true });
-      writeFileSync(root + path, text, { mode: 0o755 });
+      if (text.startsWith("-> ")) symlinkSync(text.slice(3), root + path);
+      else writeFileSync(root + path, text, { mode: 0o755 });
     }
     return use(root);
   } finally {
@@ -88,6 +89,12 @@ const dated = (spec: string) =>
   );
 const constraint = (xml: string) => ({ [CIB_FILE]: CIB.replace("</constraints>", `${xml}$&`) });
 const cron = (line: string) => ({ "/etc/cron.d/job": `0 3 * * * root ${line}` });
+const running = (program: string) => ({
+  "/proc/7/exe": `-> ${program}`,
+  "/proc/7/maps": "7f00-7f01 r-xp 0 08:01 1 /usr/lib/libcib.so.54.0.0\n",
+  "/proc/8/exe": "-> /usr/lib/pacemaker/pacemaker-controld",
+  "/proc/8/maps": "7f00-7f01 r-xp 0 08:01 1 /usr/lib/libcib.so.54.0.0\n",
+});
 const ON_RACK = '<expression id="e" attribute="rack" operation="defined"/>';
 
 const CASES: [string, Files][] = [
@@ -170,6 +177,11 @@ const CASES: [string, Files][] = [
   ["newer-cib", { [CIB_FILE]: CIB.replace("3.20.0", "3.99.0") }],
   ["remote-cib", { [CIB_FILE]: CIB.replace("<cib ", '$&remote-tls-port="1234" ') }],
   ["missing-unit", enabled("corosync-notifyd.service")],
+  ["hawk", enabled("hawk-backend.service")],
+  ["cockpit", { "/usr/share/cockpit/ha-cluster/manifest.json": "{}" }],
+  ["snmp-agent", enabled("pcs_snmp_agent.service")],
+  ["pacemaker-client", running("/opt/vendor/watcher")],
+  ["log-search", cron("journalctl | grep 'Unexpected result'")],
   ["process-monitoring", { "/etc/nagios/nrpe.d/ha.cfg": "check_procs -C pacemaker-contr" }],
   ["process-monitoring", { "/etc/monit/conf.d/ha": 'check process c matching "crmd"' }],
   ["missing-tool", { "/etc/cron.d/conf": "0 3 * * * root corosync-xmlproc conf.xml" }],
@@ -299,4 +311,8 @@ describe("pcs", () => {
       expect((await pcsInWorld(line, false, watched)).code).toBe(0);
     },
   );
+});
+
+test("Pacemaker's own daemons are not named as users of its libraries", () => {
+  expect(idsFound(running("/usr/sbin/sbd"))).toEqual([]);
 });

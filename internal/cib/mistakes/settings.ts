@@ -162,8 +162,9 @@ function slipOf(value: string, words: readonly string[]): string | null {
  * loses its first day.
  */
 function timeMistake(value: string): string | null {
-  if (!/^P?\d/.test(value) || /^\d+(ms|s|m|min|h)?$/i.test(value)) return null;
   const ms = parseIntervalMs(value);
+  const isSuspect = /^P?\d/.test(value) || (/^[a-z]/i.test(value) && ms === null);
+  if (!isSuspect || /^\d+(ms|s|m|min|h)?$/i.test(value)) return null;
   const outcome = ms === null ? "is not understood" : `is read as ${readableInterval(ms)}`;
   return `${outcome}; write a whole number with ms, s, min or h`;
 }

@@ -1,5 +1,5 @@
 /** Reads what the checks need to know of this machine. It runs no program, so it works beside Pacemaker. */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { MachineFacts } from "../../check/mod.ts";
 import { isExecutable } from "../../host/agents/mod.ts";
@@ -20,24 +20,53 @@ const MONITORING_PATHS = [
 
 const SHIPPED_PROVIDERS = ["heartbeat", "pacemaker", "muster"];
 
+/** Those through which a program talks to Pacemaker's daemons. */
+const CLIENT_LIBRARIES = /\/lib(cib|stonithd|lrmd|pacemaker)\.so/;
+/** muster replaces these, or they have a check of their own. */
+const KNOWN_PROGRAMS =
+  /\/(pacemaker[\w-]*|crm[\w-]*|cibadmin|attrd\w*|stonith\w*|cib|lrmd|pengine|sbd|dlm_stonith|hawk[\w-]*)$/;
+
 const MOST_ENTRIES = 2_000;
 const MOST_DEPTH = 4;
 const MOST_FILE_BYTES = 256 * 1024;
 
 export function machineFacts(cib: Element | null = null): MachineFacts {
   const entries = namesIn(UNIT_FOLDER);
+  const usesMuster = existsSync(underRoot(Paths.ringSocket));
   return {
     sbdSettings: readDefaults(Paths.sbdDefaults),
     enabledUnits: entries
       .filter((name) => /\.(wants|requires)$/.test(name))
       .flatMap((name) => enabledIn(join(UNIT_FOLDER, name))),
     ownUnits: entries.filter((name) => name.endsWith(".service")),
-    foreignLockspaces: existsSync(underRoot(Paths.ringSocket)) ? [] : namesIn("/sys/kernel/dlm"),
+    usesMuster,
+    libraryUsers: usesMuster ? [] : libraryUsers(),
+    hasCockpitApplication: existsSync(underRoot("/usr/share/cockpit/ha-cluster")),
+    foreignLockspaces: usesMuster ? [] : namesIn("/sys/kernel/dlm"),
     monitoringFiles: filesBelow(MONITORING_PATHS),
     agentFiles: cib === null ? [] : filesBelow(ownAgentPaths(cib)),
     pacemakerSettings: readDefaults(),
     fips: filesBelow(["/proc/sys/crypto/fips_enabled"])[0]?.text.trim() === "1",
   };
+}
+
+function libraryUsers(): string[] {
+  const programs = namesIn("/proc")
+    .filter((name) => /^\d+$/.test(name))
+    .slice(0, MOST_ENTRIES)
+    .flatMap((pid) => {
+      try {
+        const program = readlinkSync(underRoot(`/proc/${pid}/exe`)).replace(/ \(deleted\)$/, "");
+        if (KNOWN_PROGRAMS.test(program)) return [];
+        return CLIENT_LIBRARIES.test(readFileSync(underRoot(`/proc/${pid}/maps`), "latin1"))
+          ? program
+          : [];
+      } catch {
+        // It has ended, is a thread of the kernel, or belongs to another user.
+        return [];
+      }
+    });
+  return [...new Set(programs)];
 }
 
 function ownAgentPaths(cib: Element): string[] {

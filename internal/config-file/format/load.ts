@@ -46,10 +46,12 @@ function located(
   return { severity, line: found, key: pathText(path), message };
 }
 
-/** A section whose entries have all been deleted or commented out counts as absent. */
+/** A section whose entries have all been deleted or commented out counts as absent. `scope` is no section. */
 function withEmptySections(data: Mapping): Mapping {
   const filled = (section: Mapping): Mapping =>
-    Object.fromEntries(Object.entries(section).filter(([, value]) => value !== null));
+    Object.fromEntries(
+      Object.entries(section).filter(([key, value]) => value !== null || key === "scope"),
+    );
   const sections = filled(data);
   for (const name of ["constraints", "acls"]) {
     const section = sections[name];

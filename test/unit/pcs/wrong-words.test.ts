@@ -87,6 +87,7 @@ test.each([
   ["resource meta web target-role=Stoped", "did you mean 'Stopped'?"],
   ["resource meta web target-role=“Stopped”", "did you mean 'Stopped'?"],
   ["resource meta web is-managed=flase", "did you mean 'false'?"],
+  ["resource meta web failure-timeout=abc", "is not understood"],
   ["resource meta web failure-timeout=1d", "is not understood"],
   ["resource op add web start timeout=30sec", "is read as 30s;"],
   ["resource op defaults update timeout=1m30s", "is read as 1m;"],
