@@ -43,7 +43,7 @@ export const BROKER_CHECKS: readonly Check<BrokerFacts>[] = [
       );
       if (lost.length === 0) return;
       const file =
-        path === undefined || /\.json$/.test(path) ? (path ?? USUAL_FILE) : `${path}/users.json`;
+        path === undefined || path.endsWith(".json") ? (path ?? USUAL_FILE) : `${path}/users.json`;
       const save = shell`rabbitmqctl export_definitions ${USUAL_FILE}`;
       const copy = file === USUAL_FILE ? [] : shell`cp ${USUAL_FILE} ${file}`;
       const load = path === undefined ? `echo load_definitions = ${file} >> ${SETTINGS}` : [];
