@@ -41,7 +41,10 @@ const JOURNEYS = ["three", "pair"].flatMap((shape) => [
 ]);
 
 const OF_CLUSTERS: Step[] = [
-  inLab("more-health", "health local reloads stacked-interface slow-start dead-back-end"),
+  inLab(
+    "more-health",
+    "health local reloads stacked-interface slow-start dead-back-end power-cut follow-check",
+  ),
   given(`EARLIER_DEB=${LAST_DEB}`, inLab("watchdog-upgrade", "watchdog-life local upgrade")),
   ...["database-faults", "database-life", "galera", "openstack"].map(ours),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
@@ -97,6 +100,7 @@ const OF_PACKAGES: Step[] = [
 const ALONE: Step[] = [
   { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts` },
   inLab("pager-busy", "pager routine 60 --busy"),
+  inLab("health-control", "health-control local"),
   inLab("health-busy", "health local busy-cores"),
   ...["two-nodes", "load", "hammer"].map(ours),
   ...["softdog", "sbd-watchdog", "bonds", "file-server", "libraries/gfs2"].map(emulated),
