@@ -112,9 +112,9 @@ export class ServiceJudge {
     this.#arrivedMs = null;
   }
 
-  /** An address of the service has been started on this node. */
-  addressArrived(nowMs: number): void {
-    if (nowMs - this.#comparison.peerFailedMs < PATIENCE_MS) this.#arrivedMs = nowMs;
+  addressMoved(hasCome: boolean, nowMs: number): void {
+    const isFleeing = hasCome && nowMs - this.#comparison.peerFailedMs < PATIENCE_MS;
+    this.#arrivedMs = isFleeing ? nowMs : null;
   }
 
   /** The resource's failures were cleared. They also expire during a long outage, which must not shorten the waits. */

@@ -133,18 +133,25 @@ export class HealthAdapter {
     const { request, status, rc } = result;
     const resource = withoutInstance(request.resource);
     if (request.action === "stop" && this.#failed.delete(resource)) this.#recordKill(result);
+    if (["start", "stop"].includes(request.action))
+      this.#addressMoved(resource, request.action === "start");
     if (status !== OpStatus.DONE || ["notify", "stop", "migrate_to"].includes(request.action))
       return;
     if (rc === Ocf.notRunning) return this.#stopped(resource);
     if (!isActive(result) || (this.#running.has(resource) && !changesState(request))) return;
     this.#running.set(resource, request.resource);
-    const nowMs = this.#parts.now.monotonicMs;
-    const untilMs = changesState(request) ? nowMs + request.timeoutMs : undefined;
+    const untilMs = changesState(request)
+      ? this.#parts.now.monotonicMs + request.timeoutMs
+      : undefined;
     this.#withService(resource, (judge) => judge.started(untilMs));
-    if (request.action !== "start") return;
-    for (const { judge, companions, resource: id, watch } of this.#checks.values()) {
-      const isAddress = id === resource ? isFollowed(watch) : companions.includes(resource);
-      if (isAddress && judge instanceof ServiceJudge) judge.addressArrived(nowMs);
+  }
+
+  /** Tells the checks of a service that one of its addresses has come to this node, or has left. */
+  #addressMoved(address: string, hasCome: boolean): void {
+    for (const { judge, companions, resource, watch } of this.#checks.values()) {
+      const isAddress = resource === address ? isFollowed(watch) : companions.includes(address);
+      if (isAddress && judge instanceof ServiceJudge)
+        judge.addressMoved(hasCome, this.#parts.now.monotonicMs);
     }
   }
 

@@ -207,6 +207,18 @@ describe.each([{ isCloned: true }, { isUnmanaged: true }])("with %j", (layout) =
   });
 });
 
+test("an instance that hangs just after an address has come is restarted once the address has left", () => {
+  const site = new Site({ isCloned: true });
+  site.view.broken.add(site.holder);
+  site.watch(10_000);
+  const { holder } = site;
+  site.view.hung.add(holder);
+  expect(site.watch(120_000)).toMatchObject({ starts: 0, moves: 0 });
+  const input = `<rsc_location id="ban" rsc="address" node="${holder}" score="-INFINITY"/>`;
+  site.cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  expect(site.watch(70_000)).toMatchObject({ starts: 1, moves: 1 });
+});
+
 test("with a long interval, a back end that all nodes share moves nothing", () => {
   const site = new Site({ isCloned: true, web: { "health-check-interval": "20s" } });
   for (let round = 0; round < 5; round++) {
