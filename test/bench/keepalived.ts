@@ -2,7 +2,7 @@
  * Debian's keepalived with a curl script, and both web examples, under the same eight faults. FAULTS and STACKS choose
  * some of them by name.
  */
-import { lab, must, on, until } from "../lab/machines.ts";
+import { install, lab, must, on, until } from "../lab/machines.ts";
 import {
   CHECK,
   Client,
@@ -17,8 +17,8 @@ import {
 } from "../lab/web-service/site.ts";
 import { median } from "./median.ts";
 
-/** By default, a single copy that hangs is restarted after a minute. */
-const PATIENCE_S = 75;
+/** By default, a single copy that hangs is stopped after a minute, and systemd waits 90 s for its end. */
+const PATIENCE_S = 165;
 
 interface Fault {
   /** The highest ratio that is aimed at. */
@@ -98,8 +98,13 @@ const STACKS: Record<string, { title: string; begin(): void; only?: string[] }> 
   haproxy: { title: "haproxy on all nodes", begin: () => example(`haproxy ${CHECK}`) },
   service: { title: "haproxy on one node", begin: () => example(`service unit=haproxy ${CHECK}`) },
   quick: {
-    title: "haproxy on one node with health-check-restart=3s",
+    title: "haproxy on one node with a quick restart",
     begin() {
+      install(
+        NODES,
+        "/etc/systemd/system/haproxy.service.d/quick.conf",
+        "[Service]\nTimeoutStopSec=1\n",
+      );
       example(`service unit=haproxy ${CHECK}`);
       must("node1", "pcs resource meta haproxy health-check-restart=3s");
     },

@@ -79,6 +79,23 @@ async function crashAndRestart(cluster: Cluster): Promise<void> {
   expect(run(cluster, "muster status")).toMatch(/out of memory(?!.*greeting)/s);
 }
 
+function sameFailureEverywhere(cluster: Cluster): void {
+  const program = join(cluster.root("node2"), "twin");
+  const text = `echo "no database for $$"; seq -f '127.0.0.1 %g "GET / HTTP/1.1" 500' 20; exit 3`;
+  writeFileSync(program, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  run(cluster, "pcs resource delete shop");
+  run(cluster, "pcs node unstandby --all");
+  run(
+    cluster,
+    `pcs resource create twin ocf:muster:process command=${program} port=1 meta health-check=http://localhost:1/`,
+  );
+  run(cluster, "crm_resource --wait");
+  const said = run(cluster, "muster status");
+  expect(said.match(/no database/g), said).toHaveLength(1);
+  expect(said).toContain("It is the same on");
+  expect(said).not.toContain("GET /");
+}
+
 test(
   "a failure comes with the program's last lines, for root alone",
   () =>
@@ -91,6 +108,7 @@ test(
         appendFileSync(file, "more\n");
         return statSync(file).size < 1024 * 1024;
       });
+      sameFailureEverywhere(cluster);
     }),
   240_000,
 );

@@ -35,8 +35,12 @@ export async function lastLines(failures: readonly Failure[]): Promise<string> {
     }),
   );
   // A service that fails for the same reason on every node prints the same, but for times, ids and the node's name.
-  const same = Map.groupBy(told, ({ failure: { resource, node }, output: { lines, problems } }) => {
-    const texts = lines.map(({ text }) => text.replaceAll(node, "").replace(/\d+/g, ""));
+  const varying = new RegExp(
+    [...told.map(({ failure }) => RegExp.escape(failure.node)), "\\d+"].join("|"),
+    "g",
+  );
+  const same = Map.groupBy(told, ({ failure: { resource }, output: { lines, problems } }) => {
+    const texts = lines.map(({ text }) => text.replace(varying, ""));
     return JSON.stringify([resource, [...new Set(texts)].sort(), problems]);
   });
   const paragraphs = [...same.values()].map((each) =>
