@@ -12,7 +12,8 @@ const TIMEOUT_MS = { usual: 2_500, least: 1_000, most: 600_000 };
 const INTERVAL_MS = { usual: 1_000, least: 500, most: 600_000 };
 /** A busy service looks like a hung one for many seconds. It is also the time for which a check has to pass to count as well again. */
 export const PATIENCE_MS = 60_000;
-const RESTART_MS = { usual: PATIENCE_MS, least: 1_000, most: 86_400_000 };
+/** A little more than that minute, because nginx and other proxies answer after exactly one if their back end hangs. */
+const RESTART_MS = { usual: PATIENCE_MS + 5_000, least: 1_000, most: 86_400_000 };
 const LONGEST_CHECK = 1_000;
 const FORMS = `write http://localhost:PORT/PATH, the same with https, tcp://localhost:PORT or ${CHECK_FOLDER}/NAME`;
 

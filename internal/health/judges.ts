@@ -178,10 +178,15 @@ export class ServiceJudge {
     return isOutage ? sample : { ...sample, state: "starting" };
   }
 
-  /** No load makes a port refuse connections, and a leader that steps down has no fault. */
+  /**
+   * No load makes a port refuse connections, and a check that asks for a leader has to be followed. Nothing restarts
+   * a service behind a `follow-check`, and a program tells of its death by an exit code, so that holds no address either.
+   */
   #faultHasFollowed({ state, miss }: Report): boolean {
     if (!this.#isCompared || this.#arrivedMs === null || state !== "failing") return false;
-    return isAnswer(miss) ? this.#canPassOnSeveral : miss?.code !== "refused";
+    const { isFollowed } = this.#check;
+    if (miss?.code === "refused" || (isFollowed && miss?.code === "exit")) return false;
+    return this.#canPassOnSeveral || !(isFollowed || isAnswer(miss));
   }
 
   /** Whether the service is restarted now; else when, or why not. */

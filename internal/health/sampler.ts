@@ -5,6 +5,8 @@ import { printReport, type Report } from "./report.ts";
 
 /** Time is counted in ticks, so a pause of this machine is not blamed on the service. */
 export const TICK_MS = 500;
+/** A long interval does not hold for a failing check, since a restart must not rest on an old miss. */
+const FAILING_TICKS = 2;
 const NETWORK_TIMEOUT_MS = 1_500;
 /** How long it usually takes to notice that a network is lost, although the carrier is still there. */
 export const NETWORK_NOTICE_MS = NETWORK_TIMEOUT_MS + 2 * TICK_MS;
@@ -87,7 +89,9 @@ export class Sampler {
       if (open !== oldest || !isCurrent || age >= patience) this.#drop(open);
     }
     const isUndecided = this.#askedAt !== null && this.#tick - this.#askedAt < timeout;
-    if (this.#tick % (isUndecided ? retry : interval) === 0) this.#ask();
+    const whileFailing = Math.max(retry, Math.min(interval, FAILING_TICKS));
+    const pause = isUndecided ? retry : this.#askedAt === null ? interval : whileFailing;
+    if (this.#tick % pause === 0) this.#ask();
     this.#judgeWait();
   }
 

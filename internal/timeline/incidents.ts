@@ -24,6 +24,8 @@ import { durationText } from "./words.ts";
 const MOST_ITEMS = 20;
 /** Nodes that are lost within this time probably have one cause. */
 const TOGETHER_MS = 10_000;
+/** The next fault of an incident comes within this time. It covers the restart of a service that has hung for a minute. */
+const SERIES_MS = RELAPSE_MS + 15_000;
 /** Nodes that one change of the ring has dropped are recorded within this time. */
 const SAME_RING_MS = 1_000;
 
@@ -41,7 +43,7 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
     .sort((a, b) => a.knownMs - b.knownMs);
   const series: Fault[][] = [];
   for (const fault of faults) {
-    const recent = series.filter((earlier) => fault.knownMs - earlier.at(-1)!.knownMs < RELAPSE_MS);
+    const recent = series.filter((earlier) => fault.knownMs - earlier.at(-1)!.knownMs < SERIES_MS);
     const askers = recent.filter((earlier) => isFencedFor(earlier, fault));
     const related = askers.pop() ?? recent.findLast((earlier) => continues(earlier, fault, facts));
     if (related === undefined) series.push([fault]);

@@ -18,7 +18,7 @@ import {
 import { median } from "./median.ts";
 
 /** By default, a single copy that hangs is stopped after a minute, and systemd waits 90 s for its end. */
-const PATIENCE_S = 165;
+const PATIENCE_S = 175;
 
 interface Fault {
   /** The highest ratio that is aimed at. */

@@ -162,8 +162,8 @@ await runChecks({ nodes: 3, bare: true, root: rootWithKeepalived, prepare }, [
       90,
       5_000,
     );
-    // Half a check's interval, the minute without an answer, and the stop until its last five seconds.
-    return 75.5;
+    // Half a check's interval, 65 s without an answer, and the stop until its last five seconds.
+    return 80.5;
   }),
   withClients("wrong-url", async () => {
     const ask = (path: string): string =>

@@ -11,8 +11,8 @@ import { MOST_BYTES, readAnswer } from "./answer.ts";
 
 export type Target = Exclude<CheckTarget, { type: "program" }>;
 
-/** An answer that pauses for this long has broken off. */
-const PAUSE_SECONDS = 4;
+/** After the verdict, a server gets this long to close the connection. */
+const CLOSING_SECONDS = 4;
 /** This machine lacks something, which says nothing about the service. */
 const OWN_ERRORS = ["EMFILE", "ENFILE", "ENOMEM", "ENOBUFS", "EACCES", "EPERM"];
 
@@ -47,12 +47,13 @@ export function request(target: Target, done: (sample: Sample) => void): Cancel 
     data(opened: Socket, data: Buffer): void {
       if (text.length < MOST_BYTES) text += data.toString("latin1", 0, MOST_BYTES);
       const answer = readAnswer(text);
-      if (answer && answer.status >= 400 && !target.statuses?.includes(answer.status))
-        miss("status", String(answer.status));
+      const isWrong = answer && answer.status >= 400 && !target.statuses?.includes(answer.status);
+      if (isWrong) miss("status", String(answer.status));
       else if (answer?.isWhole) done({});
       // The rest is read, because servers log a connection that is reset.
       if (text.length >= MOST_BYTES) opened.terminate();
-      else opened.timeout(PAUSE_SECONDS);
+      else if (isWrong || answer?.isWhole || !"HTTP/".startsWith(text.slice(0, 5)))
+        opened.timeout(CLOSING_SECONDS);
     },
     timeout: (opened: Socket): void => opened.terminate(),
     close(): void {

@@ -121,10 +121,25 @@ test("a hung service is restarted after a minute, and the status counts down", (
   site.view.hung.add(site.holder);
   expect(site.watch(21_000).starts).toBe(0);
   expect(detail(site)).toMatch(
-    /: web has not answered for 2[01] s; it will be restarted in (39|40) s$/,
+    /: web has not answered for 2[01] s; it will be restarted in 4[45] s$/,
   );
-  expect(site.watch(38_000).starts).toBe(0);
+  expect(site.watch(43_000).starts).toBe(0);
   expect(site.watch(4_000)).toMatchObject({ starts: 1, moves: 0 });
+});
+
+test("a proxy that gives up on its back end after a minute is left alone", () => {
+  const site = new Site();
+  site.view.busyMs.set(site.holder, 60_500);
+  site.view.broken.add(site.holder);
+  expect(site.watch(600_000).starts).toBe(0);
+});
+
+test("a service that has recovered is not restarted for an old miss, however long the interval is", () => {
+  const site = new Site({ web: { "health-check-interval": "2min" } });
+  site.view.hung.add(site.holder);
+  site.cluster.runUntil(() => kinds(site).includes("health-check-fails"), 130_000, 500);
+  site.view.repair();
+  expect(site.watch(300_000).starts).toBe(0);
 });
 
 test.each([3_000, 20_000, 58_000])(
@@ -249,6 +264,28 @@ test("an address follows the leader through quick switches, and the other nodes 
   }
 });
 
+test.each([
+  ["a new leader that falls silent", "http://localhost/", true],
+  ["a second proxy that a program finds dead", "/etc/muster/health-checks/proxy", false],
+])("an address does not stay with %s", (_, check, hasLeader) => {
+  const site = new Site({ isUnmanaged: true });
+  const { view } = site;
+  const others = site.nodes.filter((node) => node !== site.holder);
+  set(site, { "follow-check": "" }, "address");
+  for (const node of hasLeader ? others : []) view.broken.add(node);
+  set(site, { "follow-check": check }, "address");
+  site.watch(20_000);
+  view.broken.add(site.holder);
+  view.broken.delete(others[0]!);
+  site.watch(15_000);
+  const second = site.holder;
+  (hasLeader ? view.hung : view.broken).add(second);
+  const third = others.find((node) => node !== second)!;
+  view.broken.delete(third);
+  site.watch(15_000);
+  expect(site.holder).toBe(third);
+});
+
 describe("the scheduler", () => {
   /** Where the address goes if node1 and node2 have these attributes. */
   function placed(
@@ -324,7 +361,7 @@ test("a service that hangs while its back end is dead is restarted", () => {
   site.watch(300_000);
   site.view.repair();
   site.view.hung.add(site.holder);
-  expect(site.watch(100_000).downMs).toBeWithin(60_000, 66_000);
+  expect(site.watch(100_000).downMs).toBeWithin(65_000, 71_000);
 });
 
 test.each(["hung", "broken"] as const)(

@@ -66,9 +66,13 @@ export class SimulatedChecks {
           "host" in watch.target &&
           watch.target.host !== "localhost" &&
           !world.where("address").includes(name);
-        const miss = isForeign
+        const isProgram = watch.target.type === "program";
+        const path = isProgram ? "/" : watch.target.path;
+        const answer = isForeign
           ? ({ code: "foreign-address", detail: "" } as const)
-          : clients.answer(name, watch.resource, queue.nowMs, watch.target.path);
+          : clients.answer(name, watch.resource, queue.nowMs, path);
+        const hasEnded = isProgram && answer !== undefined && answer.code !== "silent";
+        const miss = hasEnded ? ({ code: "exit", detail: "1" } as const) : answer;
         return queue.after(
           clients.busyMs.get(name) ?? 2,
           () => miss?.code === "silent" || done({ miss }),

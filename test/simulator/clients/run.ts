@@ -59,7 +59,7 @@ function harmless(round: Round): void {
 }
 
 const FAULTS: Record<string, (round: Round) => void> = {
-  hung: (round) => ofOneNode(round, round.site.view.hung, 4_500, 60_000 + round.warmUpMs),
+  hung: (round) => ofOneNode(round, round.site.view.hung, 4_500, 65_000 + round.warmUpMs),
   broken(round) {
     const { site, isCloned } = round;
     // A single copy that answers is left alone.

@@ -68,6 +68,20 @@ describe.concurrent("a server", () => {
     expect(await resultOf(`http://localhost:${server.port}/`)).toStartWith(expected);
   });
 
+  test("that pauses in its answer has the whole timeout", async () => {
+    using server = Bun.listen({
+      hostname: "127.0.0.1",
+      port: 0,
+      socket: {
+        data(socket) {
+          socket.write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n");
+          setTimeout(() => socket.end("ok"), 4_500);
+        },
+      },
+    });
+    expect(await resultOf(`http://localhost:${server.port}/`, 15_000)).toBe("passing");
+  }, 60_000);
+
   test("that wants a login for one host", async () => {
     using server = Bun.serve({
       hostname: "127.0.0.1",
