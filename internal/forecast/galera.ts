@@ -5,10 +5,14 @@ import type { Signs } from "./replication.ts";
 /** How an instance without any commit reports that, besides -1. */
 const NO_COMMIT = "18446744073709551615";
 
-/** The node that has reported the newest data, and the commands that have it found the database without waiting for others. */
+/**
+ * The node that has reported the newest data, and the commands that start the database there. They put the `missing`
+ * nodes in standby first, because one that returned would rejoin at once, and keep commits that the others never had.
+ */
 export function forcedBootstrap(
   id: string,
   nodes: readonly { name: string; attributes: Record<string, string> }[],
+  missing: string[],
 ): { node: string; order: string } | undefined {
   const reported = nodes.flatMap(({ name, attributes }) => {
     const commit = attributes[`${id}-last-committed`];
@@ -16,8 +20,12 @@ export function forcedBootstrap(
   });
   const node = reported.sort((a, b) => b.commit - a.commit)[0]?.name;
   if (node === undefined) return undefined;
-  const choose = shell`crm_attribute -N ${node} -l reboot -n ${`${id}-bootstrap`} -v true`;
-  return { node, order: `${choose} && ${shell`crm_attribute -N ${node} -p ${id} -v 100`}` };
+  const commands = [
+    shell`pcs node standby ${missing}`,
+    shell`crm_attribute -N ${node} -l reboot -n ${`${id}-bootstrap`} -v true`,
+    shell`crm_attribute -N ${node} -p ${id} -v 100`,
+  ];
+  return { node, order: commands.join(" && ") };
 }
 
 /**

@@ -43,9 +43,9 @@ export function replicasBehind({ resources }: Facts): Finding[] {
 
 /** Where an instance of Galera is on its way back into a database that serves. That needs no repair. */
 export function rejoiningNodes(resource: ResourceState): string[] {
-  const { agent, serving, instances, promotedMax = 0 } = resource;
+  const { agent, serving, managed, instances, promotedMax = 0 } = resource;
   const hasRoom = instances.filter(({ state }) => state === "promoted").length < promotedMax;
-  if (!serving || !hasRoom || !replicationOf(agent)?.joinsByPromotion) return [];
+  if (!serving || !managed || !hasRoom || !replicationOf(agent)?.joinsByPromotion) return [];
   return instances
     .filter(({ state }) => ["starting", "unpromoted", "promoting"].includes(state))
     .map(({ node }) => node)
@@ -128,7 +128,7 @@ function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
 function toBootstrap(subject: string, { hindrance }: Replica, all: Facts["nodes"]): Finding[] {
   const nodes = hindrance?.needed ?? [];
   const there = all.filter(({ state }) => state === "online" || state === "joining");
-  const forced = forcedBootstrap(subject, there);
+  const forced = forcedBootstrap(subject, there, nodes);
   if (!forced || nodes.length === 0 || there.some(({ name }) => nodes.includes(name))) return [];
   const values = { ...forced, subject, nodes: nameList(nodes) };
   const words = worded(say("bootstrap-waits.text", values), say("bootstrap-waits.next", values));

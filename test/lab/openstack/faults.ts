@@ -1,8 +1,6 @@
 /** What happens to the control plane. Each fault ends with all machines on. */
-import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { type Check, type Cluster, ensure } from "../checks.ts";
-import { lab, labAsync, must, on, STATE, until } from "../machines.ts";
+import { lab, labAsync, must, on, until } from "../machines.ts";
 import { holderOf } from "../services.ts";
 import { ensureTrueVerdicts, nowS, outageText, served } from "./client.ts";
 import { beginWell, each, LIMIT_S, NODES, nodesWith, noticed } from "./machines.ts";
@@ -90,13 +88,14 @@ const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
     const waits = () => /waits for node3/.test(on("node1", "muster status").out);
     await until("the status names the missing controller", waits, LIMIT_S, 3000);
     const { out } = on("node1", "muster status");
-    must("node1", /'(crm_attribute .*?)'/.exec(out)![1]!);
+    must("node1", /'(pcs node standby .*?)'/.exec(out)![1]!);
     const areTwo = () => nodesWith("galera", "Promoted", "node1").length === 2;
     await until("the database returns", areTwo, LIMIT_S, 3000);
     await served(KINDS, LIMIT_S);
-    // As galera.md says.
-    rmSync(join(STATE, "node3/root/var/lib/mysql/grastate.dat"));
     lab("boot", "node3");
+    // As galera.md says.
+    must("node3", "rm /var/lib/mysql/grastate.dat");
+    must("node1", "pcs node unstandby node3");
   },
 };
 

@@ -85,7 +85,9 @@ test.each<[string, string, Record<string, string>, string[]]>([
       "docker.socket": "Triggers=docker.service",
       "docker.service": "Requires=docker.socket",
     },
-    ["started-by-unit: systemctl disable --now docker.socket"],
+    [
+      "started-by-unit: systemctl disable docker.socket; systemctl -q is-active docker.service || systemctl stop docker.socket",
+    ],
   ],
   [
     "only the service itself starts its socket",

@@ -57,7 +57,7 @@ test.each([
     "db waits for node3, which may have the newest commits",
   ]);
   expect(found[0]!.next).toContain(
-    "'crm_attribute -N node2 -l reboot -n db-bootstrap -v true && crm_attribute -N node2 -p db -v 100'",
+    "'pcs node standby node3 && crm_attribute -N node2 -l reboot -n db-bootstrap -v true && crm_attribute -N node2 -p db -v 100'",
   );
   expect(found[0]!.fix).toBe("");
 });
