@@ -93,7 +93,8 @@ resources:
       health-check: /etc/muster/health-checks/cinder-volume
       health-check-interval: 5s
       health-check-timeout: 10s
-      health-check-restart: 1min
+      # After a move, the last report of the old process makes the check pass for a moment. So this time also has to cover a slow start.
+      health-check-restart: 2min
       move-after-failures: 3
       failure-timeout: 10min
     operations:
