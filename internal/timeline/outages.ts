@@ -152,7 +152,9 @@ function episodesOf(facts: Facts, gaps: Gap[] = gapsOf(facts), sinceMs = 0): Epi
 function continues({ cause, gaps }: Episode, next: Cause): boolean {
   const isRecent = ({ fromMs, toMs }: Gap): boolean =>
     [fromMs, toMs ?? fromMs].some((ms) => Math.abs(next.atMs - ms) < RELAPSE_MS);
-  return cause.atMs === next.atMs || (next.isFault && gaps.findLast(isRecent) !== undefined);
+  if (cause.atMs === next.atMs) return true;
+  // Each power cut is listed by itself, and must not seem to have cost nothing.
+  return next.isFault && !isOfAllNodes(next) && gaps.findLast(isRecent) !== undefined;
 }
 
 function outageOf(episode: Episode, facts: Facts): Outage {

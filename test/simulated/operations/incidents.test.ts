@@ -42,6 +42,19 @@ test("a power cut of all nodes is named, and that of one node is not taken for i
   expect([listed(1), listed(3)]).toEqual([["power-cut s", "silent"], ["power-cut s"]]);
 });
 
+test("a second power cut soon after the first has its own outage", () => {
+  const { cluster, listed } = recording();
+  cluster.world.script("*/s/start", { takesMs: 19_000 });
+  for (const onMs of [68_000, 90_000]) {
+    for (const machine of cluster.machines) machine.pauseEngine();
+    for (const machine of cluster.machines) machine.powerOff();
+    cluster.run(8_000);
+    cluster.powerOn();
+    cluster.run(onMs);
+  }
+  expect(listed()).toEqual(["power-cut s", "power-cut s"]);
+});
+
 test("a node that dies just after a repaired failure is an incident of its own", () => {
   const { cluster, listed } = recording();
   cluster.world.kill("node2", "s");
