@@ -44,11 +44,11 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "explain.network-check-fails": "{node} 失去了该地址所在的网络：{why}。",
   "explain.tries-again": "集群将在 {seconds} 秒内再次尝试启动它。",
   "health-check-fails.text": "{subject} 正在运行，但未通过健康检查",
-  "health-check-fails.next": "请检查该服务、它的依赖以及 health-check 的值。",
+  "health-check-fails.next": "请检查该服务、它的依赖以及检查本身是否正确。",
   "health-check-fails-on.text": "{subject} 的一个实例未通过健康检查",
   "health-check-fails-on.next": "请检查该节点上的服务及其依赖。",
   "followed-check-fails-on.text": "有节点未通过 {subject} 所跟随的检查",
-  "followed-check-fails-on.next": "请检查该节点上的服务。集群不会重启它。",
+  "followed-check-fails-on.next": "请检查该节点上的服务。此检查只会迁移地址，不会重启任何服务。",
   "followed-check-declines.text": "{subject} 所跟随的检查使它避开部分节点",
   "followed-check-declines.next":
     "如果该检查用于寻找主节点，这是正常的。否则请检查这些节点上的服务。",
@@ -57,12 +57,12 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
     "请让服务监听该地址。如果此端口不面向客户端，请在检查的 URL 中写 127.0.0.1。",
   "health-check-pending.text": "{subject} 已启动，但尚未通过健康检查",
   "health-check-pending.next":
-    "它可以在启动超时之内通过检查。如果它已就绪，请更正 health-check 的值。",
+    "它可以在启动超时之内通过检查。如果它已就绪，请检查它的依赖以及 health-check 的值。",
   "check-unusable.text": "无法对 {subject} 执行检查，因此它的故障不会被发现",
   "check-unusable.next": "请更正该检查；参见 'muster help health-checks'。",
   "check-not-run.text": "并非每个节点都执行 {subject} 的检查",
   "check-not-run.next":
-    "只有运行 muster 0.5.0 或更高版本的集群节点才执行这些检查，follow-check 需要 0.6.0。",
+    "刚启动的节点会在几秒内报告。只有运行 muster 0.5.0 或更高版本的集群节点才执行这些检查，follow-check 需要 0.6.0。",
   "network-lost.text": "地址 {subject} 所在的节点失去了它的网络",
   "network-lost.next": "请检查线缆、交换机和网关。一旦有允许运行它的节点连通该网络，地址就会迁移。",
   "network-lost-on.text": "有节点失去了地址 {subject} 所在的网络",

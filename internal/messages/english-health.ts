@@ -49,12 +49,12 @@ export const ENGLISH_HEALTH = {
   "explain.tries-again": "The cluster tries to start it again within {seconds} seconds.",
   "health-check-fails.text": "{subject} runs, but fails its health check",
   "health-check-fails.next":
-    "Check the service, what it depends on, and the value of health-check.",
+    "Check the service, what it depends on, and whether the check is right.",
   "health-check-fails-on.text": "An instance of {subject} fails its health check",
   "health-check-fails-on.next": "Check the service on that node, and what it depends on.",
   "followed-check-fails-on.text": "A node fails the check that {subject} follows",
   "followed-check-fails-on.next":
-    "Check the service on that node. The cluster does not restart it.",
+    "Check the service on that node. This check only moves the address, and restarts nothing.",
   "followed-check-declines.text": "The check that {subject} follows keeps it off some nodes",
   "followed-check-declines.next":
     "This is as it should be if the check asks for a leader. Otherwise, check the service on those nodes.",
@@ -63,12 +63,12 @@ export const ENGLISH_HEALTH = {
     "Let the service listen on that address. If this port is not meant for clients, write 127.0.0.1 in the check's URL.",
   "health-check-pending.text": "{subject} has started, but has not passed its health check yet",
   "health-check-pending.next":
-    "It has its start timeout for that. If it is ready, correct the value of health-check.",
+    "It has its start timeout for that. If it is ready, check what it depends on, and the value of health-check.",
   "check-unusable.text": "The check of {subject} cannot be made, so its faults go unnoticed",
   "check-unusable.next": "Correct the check; see 'muster help health-checks'.",
   "check-not-run.text": "Not every node makes the check of {subject}",
   "check-not-run.next":
-    "Only cluster nodes with muster 0.5.0 or later make these checks, and follow-check needs 0.6.0.",
+    "A node that has just started reports within seconds. Only cluster nodes with muster 0.5.0 or later make these checks, and follow-check needs 0.6.0.",
   "network-lost.text": "{subject} is on a node that has lost its network",
   "network-lost.next":
     "Check the cables, the switch and the gateway. The address moves as soon as a node that may run it has the network.",

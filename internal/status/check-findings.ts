@@ -5,7 +5,8 @@ import { missMessage } from "../events/mod.ts";
 import type { CheckReport } from "../forecast/mod.ts";
 import { clauses, type Message, nameList, say } from "../messages/mod.ts";
 import { finding } from "./finding.ts";
-import type { Finding, ResourceState } from "./model.ts";
+import type { Facts, Finding, ResourceState } from "./model.ts";
+import { rejoiningNodes } from "./replication.ts";
 import type { FindingKind } from "./sentences.ts";
 
 type Checked = Pick<ResourceState, "checks" | "instances">;
@@ -27,7 +28,13 @@ export function failsItsChecks(resource: Checked): boolean {
   return isHeldBy(resource, "service", "failing") || isHeldBy(resource, "network", "failing");
 }
 
-export function* ofChecks(resource: ResourceState): Generator<Finding> {
+/** Where a service is known not to answer, a failure of the check that an address follows is no news. */
+export function nodesOutOfService({ nodes, resources }: Facts): string[] {
+  const inStandby = nodes.filter(({ standby }) => standby).map(({ name }) => name);
+  return [...inStandby, ...resources.flatMap(rejoiningNodes)];
+}
+
+export function* ofChecks(resource: ResourceState, excused: string[] = []): Generator<Finding> {
   const { id, checks = [], instances, managed, disabled } = resource;
   if (disabled || checks.length === 0) return;
   const where = (kind: CheckKind, state: CheckReport["state"]): CheckReport[] =>
@@ -38,11 +45,14 @@ export function* ofChecks(resource: ResourceState): Generator<Finding> {
     id,
     where("network", "failing"),
   );
-  const failing = where("service", "failing");
   const isIdle = ({ node }: CheckReport): boolean => !instances.some((each) => each.node === node);
+  const failing = where("service", "failing").filter(
+    (each) => !(isIdle(each) && excused.includes(each.node)),
+  );
+  const hasLeader = checks.some(({ check, state }) => check === "service" && state !== "failing");
   // An address may follow the leader, and then the other nodes are right to say no.
   const declining = failing.filter(
-    (each) => isIdle(each) && ["status", "exit"].includes(each.miss?.code ?? ""),
+    (each) => hasLeader && isIdle(each) && ["status", "exit"].includes(each.miss?.code ?? ""),
   );
   const broken = failing.filter((each) => !declining.includes(each));
   if (failing.some(isIdle) && !isDown("service")) {
@@ -98,7 +108,7 @@ function about(kind: FindingKind, id: string, reports: CheckReport[]): Finding[]
   const reasons = [...Map.groupBy(reports, (each) => JSON.stringify(whyOf(id, each))).values()].map(
     (same) =>
       say("miss.on-nodes", {
-        nodes: nameList(same.map(({ node }) => node)),
+        nodes: nameList([...new Set(same.map(({ node }) => node))]),
         why: whyOf(id, same[0]!),
       }),
   );

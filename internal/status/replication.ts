@@ -11,7 +11,9 @@ const MEBIBYTE = 2 ** 20;
 /** One finding for each resource with a replica that is behind, whether or not it is acknowledged. */
 export function replicasBehind({ resources }: Facts): Finding[] {
   return resources.flatMap((resource) => {
-    const { id, serving, replicas = [] } = resource;
+    const { id, agent, serving, replicas = [] } = resource;
+    // Until its first instance serves, the others have nothing to join.
+    if (!serving && replicationOf(agent)?.joinsByPromotion) return [];
     const rejoining = rejoiningNodes(resource);
     if (rejoining.length > 0) {
       const text = say("rejoining.text", { subject: id, nodes: nameList(rejoining) });

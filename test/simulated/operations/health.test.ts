@@ -264,6 +264,14 @@ test("an address follows the leader through quick switches, and the other nodes 
   }
 });
 
+test("a node in standby may fail the check that an address follows", () => {
+  const site = new Site({ isUnmanaged: true });
+  standby(site.cluster, 3);
+  site.view.broken.add("node3");
+  site.watch(20_000);
+  expect(kinds(site).filter((kind) => kind.includes("check"))).toEqual([]);
+});
+
 test.each([
   ["a new leader that falls silent", "http://localhost/", true],
   ["a second proxy that a program finds dead", "/etc/muster/health-checks/proxy", false],

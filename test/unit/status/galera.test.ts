@@ -44,6 +44,11 @@ test.each([
   expect(found.map(({ text, next }) => text + next).join()).not.toMatch(/repair|loses|fewer/);
 });
 
+test("while the first instance is promoted, the others need no repair", () => {
+  const found = findingsOf(cluster([[STARTED], [STARTED], [PROMOTING, "master-db=100"]]));
+  expect(found.map(({ text, next }) => text + next).join()).not.toMatch(/repair|in sync/);
+});
+
 const told = "db-last-committed=7";
 
 test.each([
