@@ -103,7 +103,7 @@ const ON_THE_HOST: Step[] = [
   },
   {
     name: "watchdog-simulation",
-    command: `npm run --silent sim -- --watchdogs --seeds 50 --from ${FIRST_SEED}`,
+    command: `npm run --silent sim -- --init --seeds 50 --from ${FIRST_SEED}`,
   },
 ];
 

@@ -34,7 +34,7 @@ export interface Bug extends Edit {
   /** Single faults on drawn equipment show it. */
   equipment?: boolean;
   /** The clusters of `muster init` show it. */
-  watchdogs?: boolean;
+  init?: boolean;
   /** Kinds of faults that reach it, where all of them together would seldom meet; absent: all. */
   kinds?: readonly string[];
 }
@@ -89,8 +89,8 @@ function command(bug: Bug, first: string, count: string): string[] {
   if (bug.disks === true) words.push("--disks");
   if (bug.powerCheck === true) words.push("--power-check");
   if (bug.equipment === true) words.push("--equipment");
-  if (bug.watchdogs === true) words.push("--watchdogs");
-  words.push("--storm", bug.packets ? "whole" : "model");
+  if (bug.init === true) words.push("--init");
+  else words.push("--storm", bug.packets ? "whole" : "model");
   return ["test/sim/sim.ts", "--from", first, "--seeds", count, ...words];
 }
 

@@ -7,7 +7,7 @@
  * `--equipment` for single faults with bounded outages, on clusters with levels, delays and tie breakers,
  * `--all-modes` for each of these in turn, by the seed,
  * `--clients` for hung services and lost service networks, judged by what a client gets,
- * `--watchdogs` for the clusters that `muster init` builds,
+ * `--init` for the clusters that `muster init` builds,
  * `--uneven-scheduler` for scheduler runs of varying length;
  * a seed with other faults: `--seed N --script FILE`;
  * or one told in a folder: `npm run sim -- --scenario NAME | all [--rewrite]`. See README.md here.
@@ -27,7 +27,6 @@ import {
   shrink,
   simulate,
 } from "../simulator/mod.ts";
-import { simulateWatchdogs } from "../simulator/watchdogs/run.ts";
 import { playScenario, rewriteScenario, scenarioNames } from "./scenarios.ts";
 
 /** Exit code for a cluster, or a scenario, that went wrong. */
@@ -52,7 +51,7 @@ const { values } = parseArgs({
     "uneven-scheduler": { type: "boolean", default: false },
     equipment: { type: "boolean", default: false },
     clients: { type: "boolean", default: false },
-    watchdogs: { type: "boolean", default: false },
+    init: { type: "boolean", default: false },
     "all-modes": { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
     log: { type: "boolean", default: false },
@@ -85,6 +84,7 @@ function optionsOf(seed: number): RunOptions {
   const { storm, script, faults, nodes, kinds } = values;
   return {
     seed,
+    init: values.init,
     qdevice: hasMode("qdevice", seed),
     powerCheck: hasMode("power-check", seed),
     unevenScheduler: values["uneven-scheduler"],
@@ -162,14 +162,10 @@ while (seeds < limit && hours < hourLimit) {
   if (fresh !== null && secondsPassed() >= fresh) break;
   const options = optionsOf(first + seeds);
   const scripted =
-    values.clients || values.watchdogs || hasMode("equipment", options.seed)
+    values.clients || hasMode("equipment", options.seed)
       ? null
       : simulate({ ...options, stopAtFirst: values.first });
-  const result =
-    scripted ??
-    (values.clients ? simulateClients : values.watchdogs ? simulateWatchdogs : simulateEquipment)(
-      options,
-    );
+  const result = scripted ?? (values.clients ? simulateClients : simulateEquipment)(options);
   seeds += 1;
   hours += result.simulatedMs / 3_600_000;
   events += result.events;

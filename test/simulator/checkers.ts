@@ -17,6 +17,8 @@ import { FORGETTING_MS, watchParameters } from "./parameter-watch.ts";
 import { VoteWatch } from "./qdevice/vote-watch.ts";
 import { QuorumWatch } from "./quorum-watch.ts";
 import { sameText } from "./same-text.ts";
+import { ResetWatch, watchFencings } from "./watchdogs/reset-watch.ts";
+import { watchService } from "./watchdogs/service-watch.ts";
 import { type Deed, effectOf, TIMED_OUT } from "./world.ts";
 import { timeZone } from "./zones.ts";
 
@@ -70,13 +72,19 @@ export class Checkers {
     this.#operations = new OperationWatch(cluster, fail);
     watchLosses(cluster, fail);
     watchParameters(cluster, fail);
+    if (cluster.isOfInit) {
+      new ResetWatch(cluster, fail).watch();
+      watchFencings(cluster, fail);
+      watchService(cluster, fail);
+    }
     cluster.onCleanup = (resource, node) => this.#failCounts.cleared(resource, node);
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onLeft.push((machine) => this.#left(machine));
     cluster.onConfirmed.push((target, action) => {
       if (action !== "on") this.#forget(target);
     });
-    const votes = cluster.quorumDevices && new VoteWatch(cluster, cluster.quorumDevices, fail);
+    const devices = cluster.machines.length === 2 ? cluster.quorumDevices : null;
+    const votes = devices && new VoteWatch(cluster, devices, fail);
     const before = cluster.queue.afterEach;
     cluster.queue.afterEach = () => {
       before?.();
@@ -143,6 +151,7 @@ export class Checkers {
     const off = (option: string, value: string): boolean =>
       hands.some((pair) => pair.get("name") === option && pair.get("value") === value);
     if (off("maintenance-mode", "true") || off("is-managed", "false")) return;
+    if (off("maintenance", "true") || off("maintenance", "on")) return;
     const running = world.activeOn(name).filter((resource) => !world.deceived.has(resource));
     if (running.length === 0) return;
     const text = `${name} leaves with ${running.join(", ")} running`;

@@ -1,3 +1,4 @@
+import type { ClusterEvent } from "../../internal/events/mod.ts";
 import type {
   CibCall,
   LocalAnswer,
@@ -15,6 +16,7 @@ import { SeededRandom } from "./random.ts";
 import { type Ring, SimulatedRing } from "./ring.ts";
 import { SBD_TIMEOUTS, SbdSite, SimulatedWatcher } from "./sbd.ts";
 import { TotemRing } from "./totem-ring.ts";
+import { setUpAsInit, type Watchdogs } from "./watchdogs/init.ts";
 import { World } from "./world.ts";
 import { ZONES, type Zone } from "./zones.ts";
 
@@ -48,8 +50,8 @@ export interface ClusterOptions {
   watchdogMs?: number | null;
   /** The machines run SBD on so many shared disks, and are fenced through them. */
   disks?: number;
-  /** The machines run SBD without disks, with the timeout `watchdogMs`. */
-  watcher?: boolean;
+  /** The cluster of `muster init`, with such watchdogs. It needs `packets` and `watchdogMs`. */
+  init?: Watchdogs | undefined;
   /** The fence agents are known to switch power, so silent members are asked about. */
   powerCheck?: boolean;
   /** The time zone of all machines, a name of {@link ZONES}; absent: UTC. */
@@ -85,6 +87,8 @@ export class SimulatedCluster {
   readonly knownLimits: string[] = [];
   /** Told of each line of the log. */
   readonly onNote: ((who: string, text: string) => void)[] = [];
+  /** Told of each event that an engine records. */
+  readonly onEvent: ((event: ClusterEvent) => void)[] = [];
   /** Told before a watchdog resets its machine. */
   readonly onReset: ((machine: Machine) => void)[] = [];
   /** Told when an engine has ended for good, as one does that hears of its own fencing. */
@@ -130,8 +134,9 @@ export class SimulatedCluster {
       ({ nodeId, name }) => new Machine(nodeId, name, context, options.cib),
     );
     this.sbd = options.disks === undefined ? null : new SbdSite(this, options.disks);
-    if (this.sbd !== null || options.watcher === true)
+    if (this.sbd !== null || options.init !== undefined)
       for (const each of this.machines) each.sbd = new SimulatedWatcher(this, each);
+    if (options.init !== undefined) setUpAsInit(this, options.init);
   }
 
   #context(nodes: MachineContext["nodes"]): MachineContext {
@@ -160,6 +165,9 @@ export class SimulatedCluster {
         this.lastDecision = { atMs: queue.nowMs, clockMs };
       },
       log: (who, kind, text) => this.note(who, kind, text),
+      recorded: (event) => {
+        for (const tell of this.onEvent) tell(event);
+      },
       fence: (by, run, done) => this.devices.run(by, run, done),
     };
   }
@@ -167,6 +175,11 @@ export class SimulatedCluster {
   get watchdogMs(): number | null {
     if (this.#options.disks !== undefined) return 1000 * SBD_TIMEOUTS.watchdog;
     return this.#options.watchdogMs ?? null;
+  }
+
+  /** Its only fencing is by watchdogs with leases. */
+  get isOfInit(): boolean {
+    return this.#options.init !== undefined;
   }
 
   machine(name: string): Machine {

@@ -8,6 +8,7 @@ import { RING_COMMANDS } from "./ring/commands.ts";
 import { SBD_COMMANDS } from "./sbd-faults.ts";
 import { MANAGER_MODES } from "./service-manager.ts";
 import { type Command, each, machines, nothing, type Stage, setting } from "./stage.ts";
+import { WATCHDOG_COMMANDS } from "./watchdogs/commands.ts";
 import type { AgentScript, Deed } from "./world.ts";
 
 /** Even the quickest agent is still at work so long after it began. */
@@ -30,6 +31,7 @@ function agent({ cluster }: Stage, [key = "", ...words]: readonly string[]) {
     ...(words.includes("lies") ? { lies: true } : {}),
     ...(words.includes("flaps") ? { flaps: true } : {}),
     ...(words.includes("babbles") ? { babbles: true } : {}),
+    ...(words.includes("leaves") ? { leaves: true } : {}),
     ...(errno === undefined ? {} : { errno }),
   };
   cluster.world.script(key, words.includes("honest") ? null : script);
@@ -229,6 +231,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   ...DEVICE_COMMANDS,
   ...SBD_COMMANDS,
   ...POWER_COMMANDS,
+  ...WATCHDOG_COMMANDS,
 };
 
 export const COMMAND_NAMES: ReadonlySet<string> = new Set(Object.keys(COMMANDS));

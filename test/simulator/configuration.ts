@@ -1,4 +1,5 @@
 import type { SeededRandom } from "./random.ts";
+import { initProperties, type Watchdogs } from "./watchdogs/init.ts";
 import { NIGHT } from "./zones.ts";
 
 export const monitor = (id: string, interval = "5s", role = ""): string =>
@@ -32,6 +33,9 @@ export const NIGHTLY = "nightly";
 /** When its stop fails it is blocked, and nobody is fenced. */
 export const BLOCKING = "b";
 
+/** The service of a cluster that `muster init` has built. It depends on nothing that can fail. */
+export const APP = "app";
+
 /** Services `w1`, `w2` … that all want one node: what goes into `<configuration>`. */
 export function crowd(count: number, node: string): string {
   const services = Array.from({ length: count }, (_, index) => primitive(`w${index + 1}`, ""));
@@ -51,6 +55,11 @@ const NIGHT_RULE =
   "</rule></rsc_location>";
 const BLOCK = `<op id="${BLOCKING}-stop" name="stop" interval="0s" on-fail="block"/>`;
 
+const APP_TIMEOUTS = ["start", "stop"]
+  .map((name) => `<op id="${APP}-${name}" name="${name}" interval="0s" timeout="60s"/>`)
+  .join("");
+const STICKY = { "resource-stickiness": "100" };
+
 export interface Configuration {
   resources: string;
   constraints: string;
@@ -58,18 +67,39 @@ export interface Configuration {
   options: Record<string, string>;
 }
 
-/** What a random cluster runs: primitives, a group, a clone, a promotable clone, and rules. */
-export function randomConfiguration(
-  random: SeededRandom,
-  nodes: string[],
-  fenceAgent = "fence_sim",
-): Configuration {
-  const sometimes = (): boolean => random.between(0, 2) === 0;
+function fenceDevices(nodes: string[], fenceAgent: string): string {
   const device =
     `<primitive id="fence" class="stonith" type="${fenceAgent}"><instance_attributes id="fence-ia">` +
     `${nvpair("fence", "pcmk_host_list", nodes.join(" "))}</instance_attributes></primitive>`;
   // Where the device is ready on both of two nodes, neither has a start in the race.
-  const devices = nodes.length === 2 ? `<clone id="fence-clone">${device}</clone>` : device;
+  return nodes.length === 2 ? `<clone id="fence-clone">${device}</clone>` : device;
+}
+
+/** The last node only votes, by one of the constraints that the examples and the manual use. */
+function votingNode(random: SeededRandom, nodes: string[]): string {
+  const voter = nodes.at(-1)!;
+  const [discovery, score, operation] = random.pick([
+    ["never", "-INFINITY", "eq"],
+    ["exclusive", "0", "ne"],
+  ]);
+  return (
+    `<rsc_location id="voter-${voter}" rsc-pattern="." resource-discovery="${discovery}">` +
+    `<rule id="voter" score="${score}"><expression id="voter-name" attribute="#uname" ` +
+    `operation="${operation}" value="${voter}"/></rule></rsc_location>`
+  );
+}
+
+/** What a random cluster runs: primitives, a group, a clone, a promotable clone, and rules. */
+export function randomConfiguration(
+  random: SeededRandom,
+  nodes: string[],
+  { init, disks }: { init?: Watchdogs | undefined; disks?: number },
+): Configuration {
+  const sometimes = (): boolean => random.between(0, 2) === 0;
+  const first =
+    init === undefined
+      ? fenceDevices(nodes, disks === undefined ? "fence_sim" : "fence_sbd")
+      : primitive(APP, monitor(APP, "10s") + APP_TIMEOUTS, meta(APP, STICKY));
   const patient: Record<string, string> = sometimes()
     ? { "migration-threshold": "2", "failure-timeout": "60s" }
     : {};
@@ -101,14 +131,18 @@ export function randomConfiguration(
       '<rsc_colocation id="c2" rsc="g" with-rsc="p-clone" with-rsc-role="Promoted" score="200"/>',
     );
   }
-  const options: Record<string, string> = {};
+  const options = init === undefined ? {} : initProperties(init);
   if (sometimes()) options["no-quorum-policy"] = "freeze";
   if (sometimes()) options["batch-limit"] = "2";
-  const migrates = meta("d2", { "allow-migrate": String(!sometimes()) });
-  const stickiness: Record<string, string> = sometimes() ? { "resource-stickiness": "100" } : {};
+  // A resource that can migrate gets idle nodes reset, which would hide all other resets.
+  const canMigrate = !sometimes() && (init === undefined || sometimes());
+  const migrates = meta("d2", { "allow-migrate": String(canMigrate) });
+  const stickiness = sometimes() ? STICKY : {};
+  if (init !== undefined && sometimes()) rules.push('<rsc_order id="o3" first="u1" then="d3"/>');
+  if (init !== undefined && nodes.length > 2 && sometimes()) rules.push(votingNode(random, nodes));
   return {
     resources:
-      `<resources>${devices}${primitive("d1", monitor("d1"), meta("d1", stickiness))}` +
+      `<resources>${first}${primitive("d1", monitor("d1"), meta("d1", stickiness))}` +
       `${primitive("d2", monitor("d2", "13s"), migrates)}${primitive("d3", "", meta("d3", patient))}` +
       `<group id="g">${primitive("g1", monitor("g1"))}${primitive("g2", monitor("g2", "17s"))}` +
       `</group><clone id="c-clone">${primitive("c", monitor("c", "10s"))}</clone>${promotable}` +

@@ -212,6 +212,7 @@ export class Engine {
         return;
       case "log":
         if (effect.defect) this.#context.defect(this.#machine, effect.message);
+        if (effect.event !== undefined) this.#context.recorded(effect.event);
         // Every monitor of every minute would be told.
         if (effect.level === "debug") return;
         this.#context.log(this.#machine.name, effect.level, effect.message);

@@ -7,6 +7,7 @@ import { RING_FAULTS } from "./ring/commands.ts";
 import { SBD_FAULTS } from "./sbd-faults.ts";
 import type { Step } from "./script.ts";
 import { type Drawn, type Fault, TROUBLES } from "./troubles.ts";
+import { WATCHDOG_FAULTS } from "./watchdogs/faults.ts";
 
 /** A fault of one step. */
 interface Simple extends Omit<Fault, "draw"> {
@@ -191,6 +192,8 @@ export function drawFaults(
     disks?: boolean;
     /** Its power devices are asked about silent members: about a third of the faults concern that. */
     powerCheck?: boolean;
+    /** It fences by watchdog: about half of the faults concern that. */
+    init?: boolean;
   },
 ): Step[] {
   const { low, high } = options.pace;
@@ -198,9 +201,10 @@ export function drawFaults(
   const ofDevice = options.qdevice === true ? Array.from({ length: 5 }, () => DEVICE_FAULTS) : [];
   const ofDisks = options.disks === true ? Array.from({ length: 6 }, () => SBD_FAULTS) : [];
   const ofPower = options.powerCheck === true ? Array.from({ length: 6 }, () => POWER_FAULTS) : [];
-  const kinds = [...FAULTS, ...ofDevice.flat(), ...ofDisks.flat(), ...ofPower.flat()].filter(
-    (fault) => (packets || fault.packets !== true) && (only?.includes(fault.name) ?? true),
-  );
+  const ofInit = options.init === true ? Array.from({ length: 5 }, () => WATCHDOG_FAULTS) : [];
+  const kinds = [FAULTS, ...ofDevice, ...ofDisks, ...ofPower, ...ofInit]
+    .flat()
+    .filter((fault) => (packets || fault.packets !== true) && (only?.includes(fault.name) ?? true));
   if (kinds.length === 0) throw new Error(`no such kind of fault: ${only?.join(", ")}`);
   const steps: Step[] = [];
   let atMs = options.fromMs;

@@ -22,8 +22,11 @@ export class FencingWatch {
     this.#fail = fail;
     this.#health = new Health(cluster);
     cluster.devices.onActing.push((order, orphaned) => this.#acting(order, orphaned));
-    cluster.onReset.push(({ name }) => this.#judge(name, "its watchdog"));
-    cluster.onReset.push((machine) => this.#judgeWithDisks(machine));
+    // The resets of a cluster with leases have a stricter judge.
+    if (!cluster.isOfInit) {
+      cluster.onReset.push(({ name }) => this.#judge(name, "its watchdog"));
+      cluster.onReset.push((machine) => this.#judgeWithDisks(machine));
+    }
     cluster.onLeft.push((machine) => this.#left(machine));
     cluster.onGaveUp.push((machine) => this.#gaveUp(machine));
   }

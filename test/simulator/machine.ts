@@ -58,6 +58,8 @@ export interface MachineContext {
   gaveUp(machine: Machine): void;
   /** A line of the log: who says it, of what kind, and what. */
   log(who: string, kind: string, text: string): void;
+  /** An engine has recorded an event. */
+  recorded(event: ClusterEvent): void;
   /** A machine's engine uses a connection to a remote node. */
   remote(machine: Machine, effect: RemoteEffect): void;
   /** A fence agent runs on some node; calls back with its exit code, null when it was timed out. */

@@ -2,6 +2,7 @@ import { Administrator } from "./administrator.ts";
 import { atRest, Checkers, unnoticed, whole } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import {
+  APP,
   BLOCKING,
   CLONES,
   type Configuration,
@@ -15,6 +16,7 @@ import { Play } from "./play.ts";
 import { SeededRandom } from "./random.ts";
 import type { Script } from "./script.ts";
 import { SETTLE_LIMIT_MS, Unrest } from "./unrest.ts";
+import { drawInitHead, drawInitNodes } from "./watchdogs/init.ts";
 import { ZONES } from "./zones.ts";
 
 /** At rest means: nothing to do for this long, in which the slowest monitor has run. */
@@ -27,6 +29,8 @@ const FIRST_FAULT_MS = 10_000;
 const DEVICE_LAG_MS = 400;
 const CLOCKS_APART_MS = 2_000;
 const WATCHDOG_MS = 15_000;
+/** A failover by watchdog takes up to a minute, and the whole ring is too dear for long pauses. */
+const INIT_PACE = { low: 20_000, high: 240_000, packets: true, share: 0 };
 /** From quicker than a message's way round the ring to slower than most operations. */
 const SCHEDULER_TIMES_MS = [0, 0, 1, 5, 20, 300];
 
@@ -40,6 +44,8 @@ export interface RunOptions {
   kinds?: readonly string[];
   /** Faults come quickly, on the whole ring or on the model of it; absent: as the seed has it. */
   storm?: "whole" | "model";
+  /** The cluster that `muster init` builds, with 2 to 12 nodes, always on the whole ring. */
+  init?: boolean;
   /** Two nodes with a quorum device, whose algorithm the seed picks, always on the whole ring. */
   qdevice?: boolean;
   /** The cluster fences through one to three SBD disks; it then has 2 to 4 nodes. */
@@ -114,19 +120,20 @@ class Run {
     const { seed } = options;
     const random = new SeededRandom(seed * 7919 + 1);
     const qdevice = options.qdevice === true;
-    const nodes = qdevice
-      ? 2
-      : (options.nodes ?? random.between(2, options.disks === true ? 4 : 9));
+    const init = options.script === undefined ? options.init === true : "init" in options.script;
+    const drawNodes = (): number =>
+      init ? drawInitNodes(random) : random.between(2, options.disks === true ? 4 : 9);
+    const nodes = qdevice ? 2 : (options.nodes ?? drawNodes());
     const rebootMs = random.between(2, 20) * 1e3;
     // Drawn in any case: a script of such a run is played again on the same configuration.
     const many = random.between(10, 40);
-    const count = options.faults ?? many;
+    const count = options.faults ?? (init ? Math.floor(many / 3) : many);
     const drawn = drawPace(random);
     const { storm } = options;
-    const pace = storm === undefined ? drawn : PACES[0]!;
+    const pace = storm !== undefined ? PACES[0]! : init ? INIT_PACE : drawn;
     const packets =
       options.script?.packets ??
-      (qdevice || (storm === undefined ? pace.packets : storm === "whole"));
+      (qdevice || init || (storm === undefined ? pace.packets : storm === "whole"));
     const sbd = options.disks === true && { disks: random.pick([1, 1, 2, 3, 3]), watchdogMs: null };
     const powerCheck = options.powerCheck === true;
     const head = {
@@ -135,6 +142,7 @@ class Run {
       packets,
       ...drawSite(random, nodes),
       ...(qdevice && drawDevice(random)),
+      ...(init && drawInitHead(random, nodes)),
       ...sbd,
       ...(powerCheck && { powerCheck }),
     };
@@ -145,7 +153,7 @@ class Run {
     }
     if (qdevice || options.unevenScheduler === true) varyScheduler(this.#cluster, seed);
     const names = this.#cluster.machines.map((machine) => machine.name);
-    this.#configuration = randomConfiguration(random, names, sbd ? "fence_sbd" : "fence_sim");
+    this.#configuration = randomConfiguration(random, names, { ...head, ...options.script });
     this.#admin = new Administrator(this.#cluster, random);
     const faults = {
       count,
@@ -155,6 +163,7 @@ class Run {
       qdevice,
       disks: sbd !== false,
       powerCheck,
+      init,
       only: options.kinds ?? null,
     };
     const steps = drawFaults(random, names, faults);
@@ -287,7 +296,7 @@ class Run {
       for (const bad of unnoticed(cluster)) this.#checkers.fail(bad);
       restedMs = 0;
       this.#admin.repeatRegrets();
-      for (const resource of [...RESOURCES, BLOCKING, NIGHTLY, "fence"]) {
+      for (const resource of [...RESOURCES, BLOCKING, NIGHTLY, cluster.isOfInit ? APP : "fence"]) {
         for (const { name } of cluster.machines) this.#admin.cleanup(resource, name);
       }
     }

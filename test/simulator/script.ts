@@ -1,3 +1,4 @@
+import { WATCHDOG_KINDS, type Watchdogs } from "./watchdogs/init.ts";
 import { ZONES } from "./zones.ts";
 
 /** A line of the script that is not understood, with its number. */
@@ -22,6 +23,8 @@ export interface Script {
   packets: boolean;
   /** Timeout of each machine's watchdog device; null: they have none. */
   watchdogMs: number | null;
+  /** The cluster is that of `muster init`, with such watchdogs. */
+  init?: Watchdogs | undefined;
   /** How many SBD disks the machines share; absent: they have no SBD. */
   disks?: number;
   /** Power devices are asked about silent members. */
@@ -34,7 +37,7 @@ export interface Script {
 
 /**
  * `seed N`, `reboot MS`, `two-node`, `qdevice ALGORITHM`, `packets`, `watchdog MS`, `disks N`,
- * `power-check`, `zone NAME`, then
+ * `init WATCHDOGS`, `power-check`, `zone NAME`, then
  * `at MS: COMMAND [for MS]` in order, and `at MS: end`.
  */
 export function parseScript(text: string, commands: ReadonlySet<string>): Script {
@@ -61,6 +64,7 @@ export function parseScript(text: string, commands: ReadonlySet<string>): Script
     else if (first === "qdevice") script.qdevice = second;
     else if (first === "packets") script.packets = true;
     else if (first === "watchdog") script.watchdogMs = Number(second);
+    else if (first === "init") script.init = watchdogsOf(second);
     else if (first === "disks") script.disks = Number(second);
     else if (first === "power-check") script.powerCheck = true;
     else if (first === "zone") script.zone = second ?? "";
@@ -71,6 +75,12 @@ export function parseScript(text: string, commands: ReadonlySet<string>): Script
     throw new ScriptError(`no zone ${script.zone}; there are ${Object.keys(ZONES).join(", ")}`);
   }
   return script;
+}
+
+function watchdogsOf(word: string | undefined): Watchdogs {
+  const kind = WATCHDOG_KINDS.find((each) => each === word);
+  if (kind === undefined) throw new ScriptError(`init takes one of: ${WATCHDOG_KINDS.join(" ")}`);
+  return kind;
 }
 
 function parseStep(
@@ -105,6 +115,7 @@ export function printScript(script: Script): string {
   if (script.qdevice !== undefined) head.push(`qdevice ${script.qdevice}`);
   if (script.packets) head.push("packets");
   if (script.watchdogMs !== null) head.push(`watchdog ${script.watchdogMs}`);
+  if (script.init !== undefined) head.push(`init ${script.init}`);
   if (script.disks !== undefined) head.push(`disks ${script.disks}`);
   if (script.powerCheck === true) head.push("power-check");
   if (script.zone !== "UTC") head.push(`zone ${script.zone}`);

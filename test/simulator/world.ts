@@ -17,6 +17,8 @@ export interface AgentScript {
   errno?: string;
   /** It prints colours, control characters and a megabyte. */
   babbles?: boolean;
+  /** A stop succeeds, but a process stays in the unit's cgroup for as long as this script holds. */
+  leaves?: boolean;
 }
 
 export interface Trace {
@@ -70,6 +72,8 @@ export class World {
   /** `NODE/RESOURCE` to its role. */
   #active = new Map<string, "started" | "promoted">();
   readonly #died = new Set<string>();
+  /** `NODE/RESOURCE`, with the script that has left a process there. */
+  readonly #leftovers = new Map<string, AgentScript>();
   #scripts = new Map<string, AgentScript>();
   #flapped = new Set<AgentScript>();
   /** Resources whose stop was a lie, or that were abandoned: to be active twice is not the cluster's doing. */
@@ -96,6 +100,19 @@ export class World {
   script(key: string, script: AgentScript | null): void {
     if (script === null) this.#scripts.delete(key);
     else this.#scripts.set(key, script);
+  }
+
+  /** Some agent is not honest and quick. */
+  get isScripted(): boolean {
+    return this.#scripts.size > 0;
+  }
+
+  /** The units whose stop has left a process on this node. */
+  leftoversOn(node: string): string[] {
+    return [...this.#leftovers]
+      .filter(([key]) => key.startsWith(`${node}/`))
+      .filter(([, script]) => this.#scripts.values().some((each) => each === script))
+      .map(([key]) => key.slice(node.length + 1));
   }
 
   /** Nodes on which a resource is active. */
@@ -137,6 +154,7 @@ export class World {
   powerOff(node: string): void {
     this.undead.delete(node);
     this.condemned.delete(node);
+    for (const unit of this.leftoversOn(node)) this.#leftovers.delete(`${node}/${unit}`);
     for (const resource of this.diedOn(node)) this.#died.delete(`${node}/${resource}`);
     for (const key of this.#active.keys()) {
       if (key.startsWith(`${node}/`)) this.#active.delete(key);
@@ -210,6 +228,8 @@ export class World {
       this.#flapped.add(script);
       return 1;
     }
+    if (script.leaves && this.#active.has(`${node}/${resource}`))
+      this.#leftovers.set(`${node}/${resource}`, script);
     if (script.lies !== true) return this.#effect(node, resource, action, nowMs);
     if (action === "stop" && this.#active.has(`${node}/${resource}`)) this.deceived.add(resource);
     return RUNNING;

@@ -1,8 +1,7 @@
-/** The clusters of `muster init`, with watchdog-lease. test/simulator/watchdogs judges every reset and every start. */
+/** The clusters of `muster init`, with watchdog-lease. Every fencing is judged by what really runs. */
 
 import { expect, setDefaultTimeout, test } from "bun:test";
-import { WATCHDOG_FAULTS } from "../../simulator/watchdogs/faults.ts";
-import { type SiteOptions, WatchdogSite } from "../../simulator/watchdogs/site.ts";
+import { type SiteOptions, WatchdogSite } from "./watchdog-site.ts";
 
 setDefaultTimeout(120_000);
 
@@ -20,13 +19,57 @@ const isServing =
   () =>
     ["app", "web"].every((id) => cluster.world.where(id).length > 0);
 
-test.each(Object.entries(WATCHDOG_FAULTS))("%s", (_, strike) => {
+/** The commands, which hold for a minute; who is reset; and whether `app` runs on another node by then. */
+test.each<[string, string[], boolean]>([
+  ["power-off node1", [], true],
+  ["isolate node1", [], true],
+  ["agent node1/app/stop takes=55000; isolate node1", ["node1"], true],
+  ["agent node1/app/stop rc=1; isolate node1", ["node1"], true],
+  ["isolate all", [], false],
+  ["agent */app/stop takes=40000; halt all", [], false],
+  ["fence node1", ["node1"], true],
+])("%s", (lines, resets, hasMoved) => {
   for (const nodes of [2, 4]) {
     const site = siteOf({ nodes });
-    strike(site);
+    for (const line of lines.split("; ")) site.strike(line);
+    site.cluster.run(60_000);
+    expect(site.resets).toEqual(resets);
+    expect(site.cluster.world.where("app")).toEqual(
+      hasMoved ? [expect.not.stringMatching("1")] : [],
+    );
     site.repair();
     expect(site.cluster.world.violations).toEqual([]);
   }
+});
+
+test.each([2, 4])("of %d nodes, one stands still for 6 s, and nothing is disturbed", (nodes) => {
+  const site = siteOf({ nodes });
+  const { trace } = site.cluster.world;
+  const before = trace.length;
+  site.strike("pause node2", 6_000);
+  site.cluster.run(30_000);
+  expect([site.resets, trace.slice(before).filter(({ action }) => action !== "monitor")]).toEqual([
+    [],
+    [],
+  ]);
+});
+
+test("a cluster that has lost nodes from its list still fences in time", () => {
+  const site = siteOf({ nodes: 5 });
+  const { cluster } = site;
+  for (const nodeId of [4, 5]) {
+    site.strike(`halt node${nodeId}`);
+    cluster.run(5_000);
+    cluster.ring.files.remove(nodeId);
+    cluster.ring.reload();
+    cluster.run(5_000);
+  }
+  site.strike("agent node1/app/stop takes=55000");
+  site.strike("isolate node1");
+  cluster.run(60_000);
+  expect([site.resets, cluster.world.where("app").length]).toEqual([["node1"], 1]);
+  site.repair();
+  expect(cluster.world.violations).toEqual([]);
 });
 
 test.each([
@@ -75,8 +118,8 @@ test.each<[string, (site: WatchdogSite) => unknown]>([
   expect(site.cluster.world.activeOn("node3")).toEqual([]);
   doubt(site);
   site.cluster.run(2_000);
-  site.cutOff("node3");
-  expect(secondsUntil(site, () => site.watch.resets.includes("node3"))).toBeLessThan(19);
+  site.strike("isolate node3");
+  expect(secondsUntil(site, () => site.resets.includes("node3"))).toBeLessThan(19);
   expect(site.cluster.log.find((line) => line.includes("takes this machine down"))).toContain(
     reason,
   );
@@ -94,7 +137,7 @@ test("a start that reaches an idle node after its lease is not carried out", () 
   cluster.run(1_500);
   site.strike("pause-engine node3", 9_000);
   cluster.run(1_000);
-  site.cutOff("node3");
+  site.strike("isolate node3");
   cluster.run(60_000);
   expect(cluster.log.join()).toContain("app_start_0 is not carried out");
   expect([cluster.world.where("app"), cluster.world.violations]).toEqual([[], []]);
@@ -133,17 +176,17 @@ test("engines that stop without their rings take no quorum along, and stop no se
 test("a stop that a new DC repeats during a shutdown gets nobody reset", () => {
   const site = siteOf({ nodes: 5 });
   const { cluster } = site;
-  for (const node of ["node4", "node5"]) site.halt(node);
+  for (const node of ["node4", "node5"]) site.strike(`halt ${node}`);
   cluster.run(5_000);
   site.strike("agent */app/stop takes=40000");
-  for (const node of ["node1", "node2", "node3"]) site.halt(node);
+  for (const node of ["node1", "node2", "node3"]) site.strike(`halt ${node}`);
   cluster.run(2_000);
   site.strike("power-on node5");
   cluster.run(100_000);
   expect(
     cluster.log.filter((line) => line.includes("Initiating stop operation app")).length,
   ).toBeGreaterThan(1);
-  expect(site.watch.resets).toEqual([]);
+  expect(site.resets).toEqual([]);
 });
 
 test("a node that returns just as its fencing begins is not ordered to reset", () => {
@@ -160,14 +203,14 @@ test("a node that returns just as its fencing begins is not ordered to reset", (
   site.strike("pause-engine node4", 7_000);
   cluster.run(60_000);
   expect(cluster.log.join()).toContain("has rejoined the cluster");
-  expect([site.watch.resets, cluster.world.violations]).toEqual([[], []]);
+  expect([site.resets, cluster.world.violations]).toEqual([[], []]);
 });
 
 test("a leaving node does not wait for services that nobody is going to stop", () => {
   const site = siteOf();
   site.strike("maintenance node1 on");
   site.cluster.run(2_000);
-  for (const node of ["node2", "node3"]) site.halt(node);
+  for (const node of ["node2", "node3"]) site.strike(`halt ${node}`);
   expect(
     secondsUntil(site, () => site.cluster.machines.slice(1).every(({ powered }) => !powered)),
   ).toBeLessThan(15);
@@ -181,10 +224,10 @@ test.each([2, 3])(
     cluster.machine(holder).suspend(60_000);
     cluster.run(60_000);
     const [heir] = cluster.world.where("app").filter((node) => node !== holder);
-    const seconds = secondsUntil(site, () => site.watch.resets.includes(holder));
+    const seconds = secondsUntil(site, () => site.resets.includes(holder));
     expect(seconds).toBeLessThan(2);
     const lines = cluster.log.length;
-    site.cutOff(holder);
+    site.strike(`isolate ${holder}`);
     cluster.run(60_000);
     expect(cluster.log.slice(lines).join()).toContain(`by ${holder} assumed complete`);
     site.repair();
@@ -201,7 +244,7 @@ test.each([
   const site = siteOf({ nodes });
   site.strike(`cut-one-way ${ends}`);
   site.cluster.run(60_000);
-  expect(site.watch.resets).not.toContain("node1");
+  expect(site.resets).not.toContain("node1");
   expect(site.holder).toBe("node1");
 });
 
@@ -211,7 +254,7 @@ test.each(["fenced", "shut down"])(
     const site = siteOf({ nodes: 2 });
     const { cluster } = site;
     if (how === "fenced") site.strike("power-off node2");
-    else site.halt("node2");
+    else site.strike("halt node2");
     cluster.run(40_000);
     site.strike("cut node1 | node2");
     site.strike("cut-arbitrator node1", 130_000);
@@ -229,9 +272,9 @@ test.each(["fenced", "shut down"])(
 /** node2 serves alone, and node1, which has fenced it before, returns in 10 s. */
 function fencedInTurn(): WatchdogSite {
   const site = siteOf({ nodes: 2 });
-  site.cutOff("node2", 60_000);
+  site.strike("isolate node2", 60_000);
   site.cluster.run(60_001);
-  site.cutOff("node1", 90_000);
+  site.strike("isolate node1", 90_000);
   site.cluster.run(80_000);
   return site;
 }
@@ -239,11 +282,7 @@ function fencedInTurn(): WatchdogSite {
 test("nodes that have fenced each other in turn merge without harm", () => {
   const site = fencedInTurn();
   site.cluster.run(70_000);
-  expect([site.holder, site.watch.resets, site.cluster.world.violations]).toEqual([
-    "node2",
-    [],
-    [],
-  ]);
+  expect([site.holder, site.resets, site.cluster.world.violations]).toEqual(["node2", [], []]);
 });
 
 test("an outlived fencing does not count against later changes", () => {
@@ -266,7 +305,7 @@ test("the wait covers an unproven watchdog that needs twice its timeout", () => 
   const { cluster } = site;
   cluster.machine("node1").watchdogFactor = 2;
   site.strike("agent node1/app/stop takes=55000");
-  site.cutOff("node1");
+  site.strike("isolate node1");
   cluster.run(11_000);
   site.strike("pause-watcher node1");
   cluster.run(60_000);
@@ -282,10 +321,10 @@ test.each([
   site.strike(setting);
   for (const node of ["node2", "node3"]) {
     site.cluster.run(20_000);
-    site.halt(node);
+    site.strike(`halt ${node}`);
   }
   site.cluster.run(45_000);
-  expect([site.watch.resets, site.cluster.world.activeOn("node1")]).toEqual([[], []]);
+  expect([site.resets, site.cluster.world.activeOn("node1")]).toEqual([[], []]);
 });
 
 test("a node that was stopped in maintenance is not taken for reset after a time without quorum", () => {
@@ -295,7 +334,7 @@ test("a node that was stopped in maintenance is not taken for reset after a time
     site.strike(line);
     cluster.run(10_000);
   }
-  site.cutOff("node1");
+  site.strike("isolate node1");
   cluster.run(20_000);
   site.strike("cut-arbitrator node2", 15_000);
   cluster.run(90_000);
@@ -305,7 +344,7 @@ test("a node that was stopped in maintenance is not taken for reset after a time
 test("nodes that boot at the same moment know each other's proofs", () => {
   const site = siteOf({ seed: 1138 });
   for (const name of site.names.toReversed()) {
-    site.halt(name);
+    site.strike(`halt ${name}`);
     site.cluster.run(15_000);
   }
   site.repair();

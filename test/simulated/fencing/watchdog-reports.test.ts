@@ -4,7 +4,7 @@ import { expect, setDefaultTimeout, test } from "bun:test";
 import { downtimeText, incidentsOf } from "../../../internal/timeline/mod.ts";
 import { meta, nvpair } from "../../simulator/configuration.ts";
 import { Files } from "../../simulator/reports/files.ts";
-import { WatchdogSite } from "../../simulator/watchdogs/site.ts";
+import { WatchdogSite } from "./watchdog-site.ts";
 
 setDefaultTimeout(120_000);
 
@@ -47,7 +47,7 @@ function restartSwitch(site: WatchdogSite): void {
 test("a node that was reset says why, and the others give the outage", () => {
   const [own, other] = told((site) => {
     site.strike("agent node1/app/stop takes=50000");
-    site.cutOff("node1");
+    site.strike("isolate node1");
     site.cluster.run(40_000);
   });
   expect(own).toStartWith(

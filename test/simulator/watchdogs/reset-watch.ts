@@ -1,69 +1,134 @@
 import type { SimulatedCluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";
+import { type Deed, KILLED } from "../world.ts";
 
-/** A stop that ends so shortly before the watchdog does is late: engine and watcher each need a turn. */
-const LATE_MS = 1_000;
+const LOOK_MS = 250;
+/** An operation that takes longer can make a node late with its stops. */
+const QUICK_MS = 1_000;
+/** A node needs this long to hear that it has no quorum, to stop its quick services, and to look. */
+const EMPTYING_MS = 4_000;
+/** What a monitor answers when all is well, or nothing runs. */
+const HONEST = [0, 7, 8];
 
-/**
- * Judges fencing by watchdog by what really runs: a node that counts as fenced runs nothing, no service
- * starts while it is active elsewhere, and no idle, healthy node is reset.
- */
-export class ResetWatch {
-  /** Since the last repair. */
-  resets: string[] = [];
-  /** Nodes to which a fault has given another reason for a reset than their services. */
-  readonly ailing = new Set<string>();
-  readonly #cluster: SimulatedCluster;
-  /** When each node last began or ended a start or stop. */
-  readonly #workedMs = new Map<string, number>();
-  /** Starts under way, as `NODE/LIFE/RESOURCE`. */
-  readonly #starting = new Set<string>();
-
-  constructor(cluster: SimulatedCluster) {
-    this.#cluster = cluster;
-    cluster.onReset.push((machine) => this.#reset(machine));
-    cluster.world.listeners.push(({ node, resource, action, rc, atMs }) => {
-      if (action !== "start" && action !== "stop") return;
-      this.#workedMs.set(node, atMs);
-      const key = `${node}/${cluster.machine(node).lives}/${resource}`;
-      if (action === "stop" || rc !== null) return void this.#starting.delete(key);
-      for (const other of cluster.machines)
-        if (other.name !== node && this.#running(other).includes(resource))
-          cluster.wrong(`${resource} starts on ${node}, is active on ${other.name}`);
-      this.#starting.add(key);
-    });
-    for (const machine of cluster.machines)
-      machine.onEffect = (effect) => {
-        const event = effect.type === "log" ? effect.event : undefined;
-        if (event?.kind !== "fencing-ended" || !event.succeeded) return;
-        const running = this.#running(cluster.machine(event.node));
-        if (running.length > 0)
-          cluster.wrong(`${event.node} counts as fenced, and runs ${running}`);
-      };
-  }
-
-  forget(): void {
-    this.resets = [];
-    this.ailing.clear();
-  }
-
-  #running({ name, lives, agents }: Machine): string[] {
-    const prefix = `${name}/${lives}/`;
-    const starting =
-      agents.size === 0 ? [] : [...this.#starting].filter((key) => key.startsWith(prefix));
-    return [
-      ...this.#cluster.world.activeOn(name),
-      ...starting.map((key) => key.slice(prefix.length)),
+/** A node that counts as fenced runs nothing, and is not starting anything. */
+export function watchFencings(cluster: SimulatedCluster, fail: (text: string) => void): void {
+  const { world } = cluster;
+  const starts = new Map<string, Deed>();
+  world.listeners.push((deed) => {
+    const key = `${deed.node}/${deed.resource}`;
+    if (deed.action === "start" && deed.rc === null) starts.set(key, deed);
+    else if (deed.action !== "meta-data") starts.delete(key);
+  });
+  cluster.onEvent.push((event) => {
+    if (event.kind !== "fencing-ended" || !event.succeeded) return;
+    const machine = cluster.machines.find(({ name }) => name === event.node);
+    if (machine === undefined || world.undead.has(machine.name)) return;
+    const { name, agents, engine, offMs } = machine;
+    const starting = [...starts.values()]
+      .filter(({ node, atMs }) => node === name && atMs > offMs && agents.size > 0)
+      .map(({ resource }) => resource);
+    const running = [
+      ...[...world.activeOn(name), ...starting].filter((id) => !world.deceived.has(id)),
+      ...(engine === null ? [] : world.leftoversOn(name).map((unit) => `a process of ${unit}`)),
     ];
+    if (running.length > 0) fail(`${name} counts as fenced, and runs ${running.join(", ")}`);
+    else for (const tell of cluster.onConfirmed) tell(name, "off");
+  });
+}
+
+/** A node is reset only after trouble on its side of the network, such as a late or failed stop. */
+export class ResetWatch {
+  readonly #cluster: SimulatedCluster;
+  readonly #fail: (text: string) => void;
+  /** When each machine, or one that it reached, last had trouble. */
+  readonly #troubledMs = new Map<Machine, number>();
+  /** When each machine's engine last had quorum, or a ring that was not yet formed. */
+  readonly #unawareMs = new Map<Machine, number>();
+  /** The operations under way, by `NODE/LIFE/RESOURCE`. */
+  readonly #underWay = new Map<string, Deed>();
+  /** Where the last start or stop has failed, by the same key. */
+  readonly #failed = new Set<string>();
+
+  constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
+    this.#cluster = cluster;
+    this.#fail = fail;
+  }
+
+  watch(): void {
+    const cluster = this.#cluster;
+    cluster.onReset.push((machine) => this.#reset(machine));
+    cluster.world.listeners.push((deed) => this.#deed(deed));
+    const look = (): void => {
+      this.#look();
+      cluster.queue.after(LOOK_MS, look);
+    };
+    look();
+  }
+
+  #deed(deed: Deed): void {
+    const { node, resource, action, rc } = deed;
+    const machine = this.#cluster.machine(node);
+    const key = `${node}/${machine.lives}/${resource}`;
+    if (action === "meta-data") return;
+    if (rc === null) return void this.#underWay.set(key, deed);
+    this.#underWay.delete(key);
+    const isGood = action === "monitor" ? HONEST.includes(rc) || rc === KILLED : rc === 0;
+    if (!isGood) this.#troubled(machine);
+    if (action === "stop" && !isGood) this.#failed.add(key);
+    else if (action === "stop") this.#failed.delete(key);
+  }
+
+  #own<T extends [string, unknown]>({ name, lives }: Machine, entries: Iterable<T>): T[] {
+    return [...entries].filter(([key]) => key.startsWith(`${name}/${lives}/`));
+  }
+
+  #look(): void {
+    const { machines, queue, ring } = this.#cluster;
+    for (const machine of machines) {
+      if (this.#hasTrouble(machine)) this.#troubled(machine);
+      if (machine.engine?.quorum?.quorate !== false || ring.forming)
+        this.#unawareMs.set(machine, queue.nowMs);
+    }
+  }
+
+  #hasTrouble(machine: Machine): boolean {
+    const { queue, ring, world } = this.#cluster;
+    const { name, engine, diedMs, sbd } = machine;
+    if (!machine.powered) return false;
+    const isSlow = ([, { atMs }]: [string, Deed]): boolean => queue.nowMs - atMs > QUICK_MS;
+    return (
+      ring.rough ||
+      (engine?.paused ?? diedMs !== null) ||
+      sbd!.stoodStill ||
+      sbd!.report?.state === "fenced" ||
+      machine.schedulerLagMs > 0 ||
+      world.leftoversOn(name).length > 0 ||
+      this.#own(machine, this.#underWay).some(isSlow) ||
+      this.#own(machine, this.#failed.entries()).length > 0
+    );
+  }
+
+  #troubled(machine: Machine): void {
+    const { machines, queue, ring } = this.#cluster;
+    for (const other of machines)
+      if (other === machine || ring.reaches(machine.nodeId, other.nodeId))
+        this.#troubledMs.set(other, queue.nowMs);
   }
 
   #reset(machine: Machine): void {
-    const { name } = machine;
-    this.resets.push(name);
-    const idleMs = this.#cluster.queue.nowMs - (this.#workedMs.get(name) ?? 0);
-    const isIdle =
-      this.#running(machine).length === 0 && machine.agents.size === 0 && idleMs > LATE_MS;
-    if (isIdle && !this.ailing.has(name))
-      this.#cluster.wrong(`${name} was reset, although it was idle and healthy`);
+    this.#look();
+    const { queue, watchdogMs } = this.#cluster;
+    const lastFedMs = queue.nowMs - machine.watchdogFactor * watchdogMs!;
+    if (lastFedMs - (this.#troubledMs.get(machine) ?? -Infinity) < watchdogMs!) return;
+    const running = this.#cluster.world.activeOn(machine.name);
+    // L111: a ring that does not form reports no loss of quorum.
+    const wasLate = this.#unawareMs.get(machine)! > lastFedMs + watchdogMs! - EMPTYING_MS;
+    const lately = this.#cluster.world.trace.findLast(
+      ({ node, action }) => node === machine.name && action === "stop",
+    );
+    if (wasLate && (running.length > 0 || (lately?.atMs ?? 0) > lastFedMs)) return;
+    this.#fail(
+      `${machine.name} was reset, although it was healthy and nothing had warned of that: ${machine.sbd!.report?.doubt}`,
+    );
   }
 }
