@@ -168,7 +168,7 @@ process_start() {
         # A shell has its background jobs ignore these signals. Older coreutils cannot undo that.
         heeding="env --default-signal=INT,QUIT"
         $heeding true 2>/dev/null || heeding=
-        $heeding setsid sh -c "exec $OCF_RESKEY_command" </dev/null >>"$output" 2>&1 &
+        MUSTER_PROGRAM=$pidfile $heeding setsid sh -c "exec $OCF_RESKEY_command" </dev/null >>"$output" 2>&1 &
         pid=$!
         if ! { echo "$pid $(started_at $pid)" >"$pidfile.new" && mv "$pidfile.new" "$pidfile"; }; then
             # No stop would find it, and the cluster would start a second one elsewhere.
@@ -239,6 +239,9 @@ process_monitor() {
     if ! alive; then
         # After a probe that says "not running", no stop comes before the next start.
         anything_left && fail $OCF_ERR_GENERIC "the process ended by itself, but its child processes are still running"
+        # A process that has left both the program's session and its parent still has its environment.
+        [ -n "$MUSTER_SEEK_LEFTOVERS" ] && grep -qsxzF "MUSTER_PROGRAM=$pidfile" /proc/[0-9]*/environ &&
+            fail $OCF_ERR_GENERIC "the program is stopped, but has left a process"
         [ -f "$pidfile" ] && [ "$OCF_RESKEY_CRM_meta_interval" -gt 0 ] &&
             reason "the process ended by itself"
         return $OCF_NOT_RUNNING

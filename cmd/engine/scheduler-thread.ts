@@ -56,7 +56,14 @@ export function schedulerThread(
     for (const alarm of decided.alarms ?? []) log.write("error", alarm);
     deliver(run, decided, done);
   };
-  return { run: (run, cib, time) => void decide(run, cib, time) };
+  return {
+    run: (run, cib, time) => void decide(run, cib, time),
+    async look(cib, lookOn, time) {
+      const { look, error } = await scheduler.run({ cib: printXml(cib), time, lookOn }).catch(died);
+      if (error !== null) log.write("error", `Scheduler failed: ${error}`);
+      return look ?? null;
+    },
+  };
 }
 
 function died({ message }: Error): ScheduleDone {

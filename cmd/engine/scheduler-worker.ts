@@ -3,12 +3,20 @@
 import type { LocalTime } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
 import { serveJobs } from "../../internal/host/daemon/mod.ts";
-import { concessionNotices, doubleRuns, schedule } from "../../internal/scheduler/mod.ts";
+import {
+  concessionNotices,
+  doubleRuns,
+  type Look,
+  lookOf,
+  schedule,
+} from "../../internal/scheduler/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 
 export interface ScheduleJob {
   cib: string;
   time: LocalTime;
+  /** Nothing is decided: this node only asks where it has to look. */
+  lookOn?: string;
 }
 
 export interface ScheduleDone {
@@ -17,6 +25,7 @@ export interface ScheduleDone {
   error: string | null;
   /** What the log must tell, since the status shows it only until the transition has run. */
   alarms?: string[];
+  look?: Look | null;
   twice?: { resource: string; nodes: string[] }[];
 }
 
@@ -24,15 +33,18 @@ const MOST_ALARMS = 100;
 
 serveJobs(decide);
 
-function decide({ cib: text, time }: ScheduleJob): ScheduleDone {
+function decide({ cib: text, time, lookOn }: ScheduleJob): ScheduleDone {
   try {
     const parsed = parseXml(text);
     if (!parsed.ok) return { graph: null, error: parsed.error.message };
     const upgraded = upgradeCib(parsed.value);
     if (!upgraded.ok) return { graph: null, error: upgraded.error.message };
+    const options = { ...time, rules: "muster" } as const;
+    if (lookOn !== undefined)
+      return { graph: null, error: null, look: lookOf(upgraded.value, lookOn, options) };
     const decoder = new TextDecoder();
     let graph = "";
-    const result = schedule(upgraded.value, { ...time, rules: "muster" });
+    const result = schedule(upgraded.value, options);
     for (const piece of result.graphText(false)) graph += decoder.decode(piece, { stream: true });
     const twice = doubleRuns(result.working)
       .slice(0, MOST_ALARMS)

@@ -33,6 +33,8 @@ const Unit = z.object({
   /** Its own name, if it was asked about by an alias. */
   aliasOf: z.string().optional(),
   starters: z.array(Starter).optional(),
+  /** Its `KillMode` is `process` or `none`. */
+  sparesProcesses: z.boolean().optional(),
 });
 export type Unit = z.infer<typeof Unit>;
 

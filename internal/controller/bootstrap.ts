@@ -2,6 +2,7 @@ import { CRM_FEATURE_SET } from "../base/mod.ts";
 import { BOOTSTRAP_SET, hasSchemaBefore, isNewerFeatureSet, usualNvpairs } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, DcOptions } from "./dc-types.ts";
+import { withoutLostServices } from "./emptying.ts";
 import type { NodeName } from "./node-state.ts";
 
 /** What a new DC writes into the CIB about itself and the cluster: only what differs. */
@@ -57,11 +58,24 @@ export function schedulerInput(
     feedsWatchdog,
     quorumLost,
     stopsAll,
-  }: { feedsWatchdog: boolean; quorumLost: boolean; stopsAll?: boolean },
+    pendingMs,
+  }: {
+    feedsWatchdog: boolean;
+    quorumLost: boolean;
+    stopsAll?: boolean;
+    /** Stands in for `node-pending-timeout`. */
+    pendingMs?: number | undefined;
+  },
 ): Element {
   // A pushed configuration may not say so, and where there are no devices nobody would be fenced.
   const watched = feedsWatchdog ? withProperty(cib, "have-watchdog", "true") : cib;
-  const input = stopsAll ? withProperty(watched, "no-quorum-policy", "stop") : watched;
+  const limited =
+    pendingMs === undefined
+      ? watched
+      : withProperty(watched, "node-pending-timeout", `${pendingMs}ms`);
+  const input = stopsAll
+    ? withProperty(withoutLostServices(limited), "no-quorum-policy", "stop")
+    : limited;
   // The record of the lost quorum may still be on its way into the CIB.
   return quorumLost ? input.clone().set("no-quorum-panic", "1").set("have-quorum", "0") : input;
 }

@@ -140,4 +140,7 @@ export interface DcOptions {
 }
 
 /** What the DC reads with each step. */
-export type DcView = TimedCib;
+export interface DcView extends TimedCib {
+  /** This side has no quorum, and a watchdog resets each node whose services do not stop at once. */
+  isEmptying?: boolean;
+}

@@ -23,7 +23,7 @@ import { endsLock } from "./shutdown-lock.ts";
 import { barredChanges } from "./split.ts";
 import { SuppressedActions } from "./suppressed.ts";
 import { Transition } from "./transition.ts";
-import { Waits } from "./waits.ts";
+import { type Wait, Waits } from "./waits.ts";
 
 /** How long members may take to join before the DC goes on without them, unless configured. */
 const INTEGRATION_MS = 30_000;
@@ -48,6 +48,8 @@ const DECIDE_ANEW: Partial<Record<ChangeReason, string>> = {
 /** How long a decision waits for `dc-version` to be in the CIB again. */
 const DC_VERSION_MS = 2_000;
 const FENCING_RETRY = "fencing-retry";
+/** These waits only spare needless fencings and moves, and a side without quorum makes none. */
+const NOT_FOR_STOPS: readonly Wait[] = ["start-up", "fencing-failed", "transition-delay"];
 
 export type DcState =
   | "S_NOT_DC"
@@ -358,9 +360,10 @@ export class DesignatedController {
   }
 
   #startRun(view: DcView, delayed = false): void {
-    if (!this.#wanted || this.#runPending || this.#waits.any) return;
+    if (!this.#wanted || this.#runPending) return;
+    if (this.#waits.anyBut(view.isEmptying ? NOT_FOR_STOPS : [])) return;
     if (this.#transition !== null) return;
-    const delayMs = delayed ? 0 : propertiesOf(view).get("transition-delay");
+    const delayMs = delayed || view.isEmptying ? 0 : propertiesOf(view).get("transition-delay");
     if (delayMs > 0) return this.#waits.add("transition-delay", delayMs);
     for (const node of staleShutdowns(view.cib))
       this.#out.push({ type: "forget-attributes", node, sparesPrivate: true });

@@ -3,7 +3,7 @@ import { historiesOf, isPending, lastOperation } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** As for the scheduler, any other result of a probe may be that of a service which runs. */
-const NOTHING_FOUND = new Set<number>([
+export const NOTHING_FOUND = new Set<number>([
   Ocf.notRunning,
   Ocf.notInstalled,
   Ocf.invalidParam,

@@ -3,6 +3,7 @@ export { cleanupOf, offlineErasure, offlineFailures } from "./cleanup.ts";
 export { type DcState, DesignatedController } from "./dc.ts";
 export type * from "./dc-types.ts";
 export { type Candidate, electDc } from "./election.ts";
+export { mayArrive, stopsWithoutQuorum } from "./emptying.ts";
 export { type GraphAction, type GraphResource, readAction, readGraph } from "./graph.ts";
 export { HAND_OVER_MS, stopsByItself } from "./hand-over.ts";
 export {
@@ -11,7 +12,13 @@ export {
   operationKey,
   type RecordedMetadata,
 } from "./history.ts";
-export { isUnderWay, leftRunning, showsStopped } from "./left-running.ts";
+export {
+  isUnderWay,
+  leftRunning,
+  NOTHING_FOUND,
+  showsRunning,
+  showsStopped,
+} from "./left-running.ts";
 export {
   findNodeState,
   historyUpdate,

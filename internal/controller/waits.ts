@@ -23,8 +23,8 @@ export class Waits {
     this.#emit = emit;
   }
 
-  get any(): boolean {
-    return this.#active.size > 0;
+  anyBut(ignored: readonly string[]): boolean {
+    return this.#active.values().some((wait) => !ignored.includes(wait));
   }
 
   has(wait: Wait): boolean {

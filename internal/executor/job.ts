@@ -103,7 +103,7 @@ export function effectOf(
   const { agent, timeoutMs } = request;
   const unit = unitOf(job);
   if (unit !== null) {
-    return { type: "unit", run, unit, operation: unitOperation(request.action), timeoutMs };
+    return { type: "unit", run, unit, operation: unitOperation(request), timeoutMs };
   }
   if (agent.class === "stonith") {
     const operation = deviceOperation(request);
@@ -119,6 +119,7 @@ export function effectOf(
   }
   const action = nativeAction(agent, declaredAction(request.action, metadata));
   const env = agentEnvironment(request, options);
+  if (request.seeksLeftovers) env["MUSTER_SEEK_LEFTOVERS"] = "1";
   const effect = {
     type: "run",
     run,
@@ -173,7 +174,11 @@ export function unitName(type: string): string {
   return known.test(type) ? type.replace(/@(?=\.[a-z]+$)/, "@pacemaker") : `${type}.service`;
 }
 
-function unitOperation(action: string): "start" | "stop" | "reload" | "status" {
+function unitOperation({
+  action,
+  seeksLeftovers,
+}: OperationRequest): Extract<ExecutorEffect, { type: "unit" }>["operation"] {
+  if (seeksLeftovers) return "inspect";
   if (action === "start" || action === "stop") return action;
   return action === "reload" || action === "reload-agent" ? "reload" : "status";
 }

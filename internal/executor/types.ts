@@ -31,6 +31,8 @@ export interface OperationRequest {
   userData: string;
   /** A probe for which nothing waits: the resource's next operation ends it, and it then gives no result. */
   inBackground?: true;
+  /** A probe that also fails if a stopped unit or program has left a process. */
+  seeksLeftovers?: true;
 }
 
 /** Operation status numbers of the CIB (op-status). */
@@ -146,7 +148,7 @@ export type ExecutorEffect =
       type: "unit";
       run: string;
       unit: string;
-      operation: "start" | "stop" | "reload" | "status";
+      operation: "start" | "stop" | "reload" | "status" | "inspect";
       timeoutMs: number;
       killAfterMs?: number;
     }

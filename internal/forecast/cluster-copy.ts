@@ -4,13 +4,12 @@ import {
   cleanupOf,
   type GraphAction,
   keepLocks,
-  leftRunning,
   schedulerInput,
+  stopsWithoutQuorum,
 } from "../controller/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../crm-output/mod.ts";
 import { livesOnDisks, mayFeedWatchdog } from "../fencer/mod.ts";
 import { winsTie } from "../quorum/mod.ts";
-import { LEASE_ATTRIBUTE } from "../sbd/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -22,6 +21,7 @@ import {
 } from "../scheduler/mod.ts";
 import { Element } from "../xml/mod.ts";
 import { restartDoubts } from "./agent-attributes.ts";
+import { hasLease, resetCause } from "./emptying.ts";
 import { awaitsFencing, membersCanFence } from "./fencing.ts";
 import { idleDemotions, Journal } from "./journal.ts";
 import {
@@ -288,7 +288,7 @@ export class ClusterCopy {
       const node = this.#node(name);
       if (node?.online !== true || node.shutdown) continue;
       const lostDisks = this.options.withoutDisks?.includes(name) === true;
-      if (!quorate && this.#stopsInLease(node)) continue;
+      if (!quorate && this.#livesOnLease(name)) continue;
       if (!lostDisks && livesOnDisks(this.cib, node, this.original.now)) continue;
       const reset = warning("watchdog-reset", { node: name, lostDisks, quorate });
       this.warn(reset);
@@ -297,25 +297,21 @@ export class ClusterCopy {
     }
   }
 
-  /** A node with a lease lives on if it can stop all that it runs. Its stops are taken to be quick enough. */
-  #stopsInLease(node: Node): boolean {
-    const { properties, resources } = this.original;
-    const stops =
-      (properties.get("no-quorum-policy") ?? "stop") === "stop" ||
-      !leftRunning(statesOf(this.cib, node.name)[0] ?? null);
-    return (
-      node.attributes.has(LEASE_ATTRIBUTE) &&
-      stops &&
-      resources
-        .flatMap(primitivesOf)
-        .every(({ managed, meta }) => managed && !isTrue(meta.get("allow-migrate")))
-    );
+  /** Whether a node has a lease, and could prove that it is empty. */
+  #livesOnLease(name: string): boolean {
+    const working = unpackStatus(upgraded(this.cib), this.options);
+    const node = working.nodesByName.get(name)!;
+    return hasLease(node) && resetCause(working, node) === null;
   }
 
   #schedulerInput(): Element {
+    const { config, nodes, properties } = this.original;
+    const quorumLost = this.#hadQuorum && !isTrue(this.cib.get("have-quorum"));
+    const policy = properties.get("no-quorum-policy") ?? "stop";
     return schedulerInput(upgraded(this.cib), {
-      feedsWatchdog: this.original.config.haveWatchdog,
-      quorumLost: this.#hadQuorum && !isTrue(this.cib.get("have-quorum")),
+      feedsWatchdog: config.haveWatchdog,
+      quorumLost,
+      stopsAll: quorumLost && nodes.some(hasLease) && stopsWithoutQuorum(policy),
     });
   }
 

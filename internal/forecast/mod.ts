@@ -1,6 +1,7 @@
 export { awaitedAttributes, awaitedSetter, healthyValue } from "./agent-attributes.ts";
 export { type CheckReport, checkReportsOf } from "./check-reports.ts";
 export { ClusterCopy, type CopyOptions } from "./cluster-copy.ts";
+export { hasLease, resetCause, switchRestartResets } from "./emptying.ts";
 export { awaitsFencing, isLost, membersCanFence, reachWarnings } from "./fencing.ts";
 export { forecastOf } from "./forecast.ts";
 export { forcedBootstrap } from "./galera.ts";

@@ -279,6 +279,10 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "not-validated.effect": "错误的参数或缺失的文件可能未被发现。",
   "not-validated.next": "请给节点更多时间。",
   "not-validated.text": "{node} 来不及验证 {unvalidated}",
+  "only-ring-runs":
+    "{subject} 上的 corosync 正在运行，但 pacemaker 尚未启动。如果这种情况持续，请在该节点上运行 'systemctl status pacemaker'。",
+  "only-ring-runs.watchdog":
+    "{subject} 上的 corosync 正在运行，但 pacemaker 尚未启动。通常的原因是 sbd 没有找到看门狗设备：请在该节点上运行 'systemctl status sbd pacemaker'。",
   "offline.next": "请开机，并在该节点上启动集群。",
   "offline.text": "{subject} 已离线",
   "on-fail-default.effect":
@@ -475,6 +479,15 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
     "如果看门狗不起作用，挂起的节点在仍持有服务时就会被视为已隔离。看门狗未经验证时，故障转移的等待也更久。",
   "watchdog-unproven.next": "请从另一个节点逐一测试。这会迁走该节点的服务并重启该机器：",
   "watchdog-unproven.text": "隔离未经验证：{nodes} 上的看门狗从未测试过",
+  "watchdog-resets-node.effect":
+    "失去法定人数的节点只有在能证明自己未运行任何服务时才能继续运行。其他节点必须重新启动后才能再次提供服务。",
+  "watchdog-resets-node.next":
+    "如果原因是维护模式，请在进行任何网络作业之前结束维护。为集群配置第二个网络，可在一台交换机重启时保持法定人数。",
+  "watchdog-unit-leaves-processes.effect":
+    "如果节点失去法定人数时有进程残留，该节点会被复位。在其他任何停止之后，残留进程会与下一个副本同时运行。",
+  "watchdog-unit-leaves-processes.next":
+    "除非该单元的停止本来就会结束其所有进程，否则请在每个节点上设置 KillMode=mixed。",
+  "watchdog-unit-leaves-processes.text": "由于其 KillMode，{unit} 停止后可能残留进程",
   "watchdog-wait-short.effect": "不知道实测时间的节点可能在该看门狗动作之前启动服务。",
   "watchdog-wait-short.next": "请延长等待时间。",
   "watchdog-wait-short.text": "对于需要 {seconds} 秒的看门狗，stonith-watchdog-timeout 太短",

@@ -45,6 +45,12 @@ export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> =
     "{resource} 可能重复运行：{node} 离开时没有停止它，且隔离已关闭。",
   "forecast.twice-in-minority": "{resources} 可能重复运行：{nodes} 可能仍在运行，且不会被隔离。",
   "forecast.twice-unfenced": "{resource} 可能重复运行：{node} 未被隔离，可能仍在运行。",
+  "forecast.reset-for.dlm": "DLM（{resources}）依赖于离开的节点被复位",
+  "forecast.reset-for.migration": "{resources} 可能正在迁移到该节点而未被察觉",
+  "forecast.reset-for.not-stopped":
+    "由于维护模式、is-managed=false 或停止失败，集群不会停止 {resources}",
+  "forecast.reset-for.policy": "no-quorum-policy 要求如此",
+  "forecast.switch-restart-resets": "失去法定人数（例如交换机重启）会导致 {nodes} 被复位：{why}",
   "forecast.watchdog-reset": "{node} 将被其看门狗复位：{why}。",
   "forecast.would-lack-quorum": "它将没有法定票数",
 };

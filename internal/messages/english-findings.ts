@@ -345,6 +345,10 @@ export const ENGLISH_FINDINGS = {
   "not-validated.effect": "A wrong parameter or a missing file may have gone unnoticed.",
   "not-validated.next": "Give the nodes more time.",
   "not-validated.text": "{node} had no time left to validate {unvalidated}",
+  "only-ring-runs":
+    "corosync runs on {subject}, but pacemaker has not started. If this lasts, run 'systemctl status pacemaker' there.",
+  "only-ring-runs.watchdog":
+    "corosync runs on {subject}, but pacemaker has not started. The usual cause is that sbd has found no watchdog device: run 'systemctl status sbd pacemaker' there.",
   "offline.next": "Power the node on, and start the cluster on it.",
   "offline.text": "{subject} is offline",
   "on-fail-default.effect":
@@ -581,6 +585,16 @@ export const ENGLISH_FINDINGS = {
   "watchdog-unproven.next":
     "Test each of them from another node. This moves the node's services away, and resets the machine:",
   "watchdog-unproven.text": "Fencing is unproven: the watchdog was never tested on {nodes}",
+  "watchdog-resets-node.effect":
+    "A node without quorum lives on only if it can prove that it runs nothing. The others have to boot before they can serve again.",
+  "watchdog-resets-node.next":
+    "If the cause is maintenance, end it before any work on the network. A second network for the cluster keeps the quorum while one switch restarts.",
+  "watchdog-unit-leaves-processes.effect":
+    "If a process is left when its node loses quorum, that node is reset. After any other stop, the process runs on beside the next copy.",
+  "watchdog-unit-leaves-processes.next":
+    "Unless the unit's stop ends all its processes anyway, set KillMode=mixed on every node.",
+  "watchdog-unit-leaves-processes.text":
+    "The stop of {unit} can leave processes, because of its KillMode",
   "watchdog-wait-short.effect":
     "A node that has not heard of the measured time could start services before that watchdog has acted.",
   "watchdog-wait-short.next": "Lengthen the wait.",

@@ -50,6 +50,13 @@ export const ENGLISH_FORECASTS = {
     "{resources} could run twice: {nodes} may still be running, and would not be fenced.",
   "forecast.twice-unfenced":
     "{resource} could run twice: {node} is not fenced, and may still be running.",
+  "forecast.reset-for.dlm": "DLM ({resources}) counts on the reset of a node that has left",
+  "forecast.reset-for.migration": "{resources} could be migrating there unnoticed",
+  "forecast.reset-for.not-stopped":
+    "the cluster would not stop {resources}, because of maintenance, is-managed=false or a failed stop",
+  "forecast.reset-for.policy": "no-quorum-policy asks for that",
+  "forecast.switch-restart-resets":
+    "A loss of quorum, as in a restart of the network switch, would reset {nodes}: {why}",
   "forecast.watchdog-reset": "{node} would be reset by its watchdog: {why}.",
   "forecast.would-lack-quorum": "it would have no quorum",
 } as const;

@@ -2,6 +2,7 @@ import { ExitCode } from "../base/mod.ts";
 import { propertiesOf } from "../cib/mod.ts";
 import { findNodeState } from "../controller/mod.ts";
 import type { Parts } from "./parts.ts";
+import { markBeforeStop, mayDisarm } from "./watchdog/disarmed.ts";
 
 /** How long a stop waits for the cluster when the ring or the peers are not there. */
 const STOP_ALONE_MS = 10_000;
@@ -53,6 +54,7 @@ export class Leaving {
     const { attributes, effects, nowMs } = this.#parts;
     effects.clearTimer("node:stop-alone");
     if (this.#withRing && this.#parts.lease.isPossible) effects.send({ kind: "vote-leaving" });
+    markBeforeStop(this.#parts);
     // Only another value has the DC decide again.
     this.#askedAt = Math.max(this.#askedAt + 1, Math.floor(nowMs / 1000));
     // Of what nobody knows to run here nothing would be stopped: first the probes, for a while.
@@ -130,7 +132,7 @@ export class Leaving {
   exit(code: number, clean = false): void {
     this.#exited = true;
     if (code === ExitCode.OK) this.#parts.effects.record({ kind: "engine-stopped" });
-    this.#parts.watchdog?.leave(clean);
+    this.#parts.watchdog?.leave(clean && mayDisarm(this.#parts));
     this.#parts.effects.emit({ type: "exit", code, clean });
   }
 

@@ -6,6 +6,7 @@ import type { Effect } from "./effects.ts";
 import { expireJobs } from "./job-expiry.ts";
 import { Parts } from "./parts.ts";
 import type { NodeEffect, NodeEvent, NodeOptions } from "./types.ts";
+import { reviewMarks } from "./watchdog/disarmed.ts";
 
 /**
  * One cluster node: the pure modules put together. Events in, effects out; no clock, socket, file or
@@ -131,6 +132,8 @@ export class Node {
         return this.#onTimer(event.id);
       case "scheduled":
         return effects.toController(event);
+      case "look-planned":
+        return this.#parts.emptying.planned(event.round, event.look);
       case "found":
         return this.#parts.searches.found(event.found);
       case "persisted":
@@ -234,7 +237,9 @@ export class Node {
         return group.outbox.retry();
       case "watchdog":
         this.#parts.lastVotes.tick();
+        this.#parts.emptying.tick();
         this.#parts.lease.tick();
+        reviewMarks(this.#parts);
         watchdog?.due();
         return leaving.leaveIfSpared();
       case "quorum-seen":

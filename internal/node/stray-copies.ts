@@ -155,7 +155,8 @@ export class StrayCopies {
   }
 }
 
-function bringsUp(request: OperationRequest): boolean {
+/** A stop is none of these, and may be repeated by a next DC after it has succeeded. */
+export function bringsUp(request: OperationRequest): boolean {
   return changesState(request) && request.action !== "stop" && request.agent.class !== "stonith";
 }
 

@@ -5,6 +5,7 @@ import type { FenceAgentInfo } from "../fencer/mod.ts";
 import type { Report, Watch } from "../health/mod.ts";
 import type { LogLevel, RingContact, RingEvent, Silence } from "../ports/mod.ts";
 import type { ClusterReport, DiskStatus, WatchdogProof } from "../sbd/mod.ts";
+import type { Look } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Baseline } from "./group/baseline.ts";
 import type { Lineage } from "./group/lineage.ts";
@@ -48,6 +49,8 @@ export type NodeEvent =
   | { type: "watch-gone"; id: number }
   | { type: "timer"; id: string }
   | { type: "scheduled"; run: number; graph: Element | null; error: string | null }
+  /** Null if the scheduler has failed. */
+  | { type: "look-planned"; round: number; look: Look | null }
   | { type: "found"; found: Found }
   /** The CIB of effect `persist` is on disk, or could not be put there. */
   | { type: "persisted"; sequence: number; error: string | null }
@@ -87,6 +90,8 @@ export type NodeEffect =
   | { type: "search"; cib: Element; search: Search }
   /** Run the scheduler. The document may be read until the next step. */
   | { type: "schedule"; run: number; cib: Element }
+  /** Call `lookOf` outside the loop; answer with `look-planned`. The document is as for `schedule`. */
+  | { type: "plan-look"; round: number; cib: Element; node: string }
   | {
       type: "run";
       run: string;
@@ -110,7 +115,7 @@ export type NodeEffect =
       type: "run-unit";
       run: string;
       unit: string;
-      operation: "start" | "stop" | "reload" | "status";
+      operation: "start" | "stop" | "reload" | "status" | "inspect";
       timeoutMs: number;
       killAfterMs?: number;
     }

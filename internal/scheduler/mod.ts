@@ -5,6 +5,7 @@ export { unpackConstraints } from "./constraints/unpack.ts";
 export { CORRECTIONS, type Rules, rulesOf } from "./corrections.ts";
 export { carryDigests, carryMatchingDigests, replaceDigests } from "./digests/carry-digests.ts";
 export { digestOf, digestParameters } from "./digests/digests.ts";
+export { type Look, lookOf } from "./look.ts";
 export { Action, type Link } from "./model/action.ts";
 export { type ActionReason, type FencingReason, reasonText } from "./model/action-reason.ts";
 export { configuredOp, configuredOps, runsInRole } from "./model/configured-ops.ts";

@@ -83,7 +83,7 @@ export function decide(read: WorkingSet): ScheduleResult {
   return resultOf(replan(plan(read), (concessions) => plan(readWith(concessions))));
 }
 
-function assignNodes(ws: WorkingSet): WorkingSet {
+export function assignNodes(ws: WorkingSet): WorkingSet {
   setStraysAside(ws);
   restartGuestsInDoubt(ws);
   // What reading alone brought up is said by whoever shows the status.

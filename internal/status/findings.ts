@@ -201,6 +201,14 @@ function ofStandby({ name, standbyUntil }: NodeState): Finding {
     : finding("standby-until-reboot", name);
 }
 
+/** A node that is in the ring has power, and its cluster has been started by halves. */
+function withoutEngine({ fencing, ring }: Facts, found: Finding): Finding {
+  const { subject } = found;
+  if (!ring?.members.some(({ name }) => name === subject)) return found;
+  const next = say(fencing.watchdog ? "only-ring-runs.watchdog" : "only-ring-runs", { subject });
+  return { ...found, messages: { ...messagesOf(found), next }, next: english(next) };
+}
+
 function ofNode(facts: Facts, node: NodeState): Finding[] {
   const { name, state, type } = node;
   if (state === "online" || type === "bundle") return [];
@@ -208,7 +216,9 @@ function ofNode(facts: Facts, node: NodeState): Finding[] {
   if (state === "standby") return facts.rolling?.node === name ? [] : [ofStandby(node)];
   if (state === "maintenance") return [finding(state, name, ["node", "unmaintenance", name])];
   if (state === "offline" && type !== "member") return [finding("disconnected", name)];
-  if (state === "offline") return [finding(state, name, ["cluster", "start", name])];
+  if (state === "offline")
+    return [withoutEngine(facts, finding(state, name, ["cluster", "start", name]))];
+  if (state === "joining") return [withoutEngine(facts, finding(state, name))];
   // Not even an old failure may lead to switching it off: it can be on the side that has the quorum.
   if (node.spared) return [finding("unclean-spared", name)];
   const last = facts.fencing.history.find(

@@ -1,4 +1,6 @@
-/** What the token has shown of who was in touch with whom, and until when. Fencing by watchdog rests on it. */
+import { assert } from "../base/mod.ts";
+
+/** What the token has shown of who was in touch with whom, and until when. Step 1 of "Why fencing by watchdog is safe" in internal/README.md. */
 export class Contact {
   /** Of the installed ring, also while the next one forms. */
   ringSeq = 0;
@@ -12,6 +14,7 @@ export class Contact {
 
   /** A new token of the installed ring has come. */
   token(nowMs: number): void {
+    assert(nowMs >= this.#tokenAt, "the token has come back before it left");
     this.confirmedAt = this.#tokenAt;
     this.#tokenAt = nowMs;
   }

@@ -29,6 +29,8 @@ export class FakeSystemd {
   parts: Record<string, string[]> = {};
   /** The states of those that have yet to stop: `active` while the job waits, then `deactivating`. */
   stopping: Record<string, string> = {};
+  /** The units whose cgroups have a process. All others are not loaded. */
+  populated: string[] = [];
   #jobWaits = false;
   readonly #server: { stop(now: boolean): void };
 
@@ -78,6 +80,10 @@ export class FakeSystemd {
       if (!this.#jobWaits) this.state = member === "StartUnit" ? "active" : "inactive";
       return string("/job/1");
     }
+    if (member === "GetUnitProcesses")
+      return this.populated.includes(reader.string())
+        ? numbers(32)
+        : "org.freedesktop.systemd1.NoSuchUnit";
     if (member !== "Get") return Buffer.alloc(0);
     if (path === "/job/1" && !this.#jobWaits) return "org.freedesktop.DBus.Error.UnknownObject";
     return this.#property(path, body);

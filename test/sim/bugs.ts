@@ -5,12 +5,14 @@
  */
 
 import { type Bug, hunt } from "./hunt.ts";
+import { LEASE_BUGS } from "./lease-bugs.ts";
 import { RING_BUGS } from "./ring-bugs.ts";
 import { WORK_BUGS } from "./work-bugs.ts";
 
 export const BUGS: readonly Bug[] = [
   ...RING_BUGS,
   ...WORK_BUGS,
+  ...LEASE_BUGS,
   {
     name: "lease-outlasts-the-arbitrator",
     file: "qdevice/client.ts",
@@ -45,49 +47,6 @@ export const BUGS: readonly Bug[] = [
     ],
     qdevice: true,
     says: "has no quorum, and requests the fencing",
-  },
-  {
-    name: "lives-on-although-something-runs",
-    file: "node/watchdog/lease.ts",
-    from: "return doubtOf(this.#parts);",
-    to: "return this.#parts.executor.local.busy ? null : doubtOf(this.#parts);",
-    init: true,
-    kinds: ["cut-off-with-a-bad-stop"],
-    says: "counts as fenced, and runs",
-  },
-  {
-    name: "waits-too-short",
-    file: "node/watchdog/wait.ts",
-    from: "return fromMs +",
-    to: "return fromMs - 3_000 +",
-    init: true,
-    kinds: ["cut-off-and-hung"],
-    says: "counts as fenced, and runs",
-  },
-  {
-    name: "old-fencing-outlives-quorum",
-    file: "node/watchdog/lease.ts",
-    from: "this.lapse.tick();",
-    to: "",
-    init: true,
-    kinds: ["succession"],
-    says: "is active on",
-  },
-  {
-    name: "lease-never-expires",
-    file: "node/watchdog/lease.ts",
-    from: "this.confirmedMs + this.lengthMs",
-    to: "Infinity",
-    init: true,
-    kinds: ["cut-off-and-hung"],
-    says: "counts as fenced, and runs",
-  },
-  {
-    name: "vote-leaves-too-early",
-    file: "node/leaving.ts",
-    from: "if (keepsVote) return;",
-    to: "",
-    test: ["simulated/fencing/watchdog-lease", "halt all"],
   },
   {
     name: "dead-board-goes-first",

@@ -172,6 +172,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     (machine) => machine.pauseEngine(),
     (machine) => machine.resumeEngine(),
   ),
+  "pause-ring": (stage, names) =>
+    each(
+      ({ nodeId }) => stage.cluster.ring.pause(nodeId),
+      ({ nodeId }) => stage.cluster.ring.resume(nodeId),
+    )(stage, names),
   "resume-engine": each((machine) => machine.resumeEngine()),
   cut: (stage, words) => {
     stage.cluster.ring.partition(sides(stage, words));

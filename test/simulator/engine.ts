@@ -12,7 +12,7 @@ import {
   watcherOptions,
 } from "../../internal/node/mod.ts";
 import type { RingQuorum } from "../../internal/ports/mod.ts";
-import { schedule } from "../../internal/scheduler/mod.ts";
+import { lookOf, schedule } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { SimulatedChecks } from "./clients/checks.ts";
 import type { HeldCib } from "./disk.ts";
@@ -194,6 +194,9 @@ export class Engine {
       case "schedule":
         this.#schedule(effect.run, effect.cib);
         return;
+      case "plan-look":
+        this.#planLook(effect);
+        return;
       case "run":
         this.#run(effect);
         return;
@@ -278,6 +281,15 @@ export class Engine {
     const error = graph === null ? "the scheduler failed" : null;
     this.#context.queue.after(this.#machine.schedulerMs() + this.#machine.schedulerLagMs, () =>
       this.step({ type: "scheduled", run, graph, error }),
+    );
+  }
+
+  #planLook({ round, cib, node }: Extract<NodeEffect, { type: "plan-look" }>): void {
+    const upgraded = upgradeCib(cib);
+    const now = localTime(this.#machine.clockMs, timeZone(this.#context.zone));
+    const look = upgraded.ok ? lookOf(upgraded.value, node, { ...now, rules: "muster" }) : null;
+    this.#context.queue.after(this.#machine.schedulerMs() + this.#machine.schedulerLagMs, () =>
+      this.step({ type: "look-planned", round, look }),
     );
   }
 

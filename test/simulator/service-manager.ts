@@ -10,6 +10,12 @@ export const MANAGER_MODES = ["works", "away", "refuses", "shuffles"] as const;
 type Mode = (typeof MANAGER_MODES)[number];
 
 const LONGEST_SHUFFLE_MS = 3_000;
+const LEFT_A_PROCESS = {
+  outcome: "failed",
+  code: 0,
+  errno: "EIO",
+  error: "it has left a process",
+} as const;
 
 /**
  * A machine's systemd as the executor sees it. Unlike an agent, a job goes on when the next engine
@@ -48,7 +54,9 @@ export class ServiceManager {
       if (over) return;
       over = true;
       const outcome = world[how](name, run, queue.nowMs);
-      this.#after(1, () => done(outcome));
+      const isLeft =
+        call.operation === "inspect" && world.leftoversOn(name).includes(resourceOf(call));
+      this.#after(1, () => done(isLeft ? { ...outcome, ...LEFT_A_PROCESS } : outcome));
       if (call.operation === "start") this.announce({ type: "unit-started", unit: call.unit });
     };
     const takesMs = this.#queueUp(call, world.begin(name, run, queue.nowMs));
@@ -69,7 +77,7 @@ export class ServiceManager {
     const { nowMs } = this.#context.queue;
     const waitMs = Math.max(0, (this.#busyUntilMs.get(unit) ?? 0) - nowMs);
     const totalMs = Math.min(waitMs + takesMs + this.#lagMs(), timeoutMs);
-    if (operation !== "status") this.#busyUntilMs.set(unit, nowMs + totalMs);
+    if (!isQuestion(operation)) this.#busyUntilMs.set(unit, nowMs + totalMs);
     return totalMs;
   }
 
@@ -92,7 +100,16 @@ export class ServiceManager {
   }
 }
 
-function asAgentRun({ unit, operation, timeoutMs }: UnitRun): AgentRun {
-  const env = { OCF_RESOURCE_INSTANCE: unit.replace(/\.service$/, "") };
-  return { action: operation === "status" ? "monitor" : operation, env, timeoutMs };
+function isQuestion(operation: UnitRun["operation"]): boolean {
+  return operation === "status" || operation === "inspect";
+}
+
+function resourceOf({ unit }: UnitRun): string {
+  return unit.replace(/\.service$/, "");
+}
+
+function asAgentRun(call: UnitRun): AgentRun {
+  const { operation, timeoutMs } = call;
+  const env = { OCF_RESOURCE_INSTANCE: resourceOf(call) };
+  return { action: isQuestion(operation) ? "monitor" : operation, env, timeoutMs };
 }

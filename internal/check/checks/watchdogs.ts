@@ -3,19 +3,15 @@
 import { shell } from "../../base/mod.ts";
 import { propertiesAt } from "../../cib/mod.ts";
 import { fencesItself, SBD_DISK_COUNT } from "../../fencer/mod.ts";
+import { hasLease, switchRestartResets } from "../../forecast/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import { neededSyncMs } from "../../qdevice/mod.ts";
-import {
-  LEASE_ATTRIBUTE,
-  PROOF_ATTRIBUTE,
-  proofIn,
-  resetWithinMs,
-  type WatchdogProof,
-} from "../../sbd/mod.ts";
+import { PROOF_ATTRIBUTE, proofIn, resetWithinMs, type WatchdogProof } from "../../sbd/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
 import { timersFor } from "../failures.ts";
 import type { Check } from "../types.ts";
+import { unitsOf } from "../units.ts";
 
 /** Only a node that runs tells of its watchdog. */
 function watched({ members, fencing, working }: Cluster): Node[] {
@@ -96,13 +92,47 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
     severity: "notice",
     *find(cluster) {
       const { cib, now } = cluster.working;
-      if (watched(cluster).every(({ attributes }) => attributes.has(LEASE_ATTRIBUTE))) return;
+      if (watched(cluster).every(hasLease)) return;
       yield {
         text: say("watchdog-without-lease.text"),
         ...(propertiesAt(cib, now).get("watchdog-lease")
           ? { next: say("watchdog-without-lease.no-effect") }
           : { command: ["property", "set", "watchdog-lease=true"] }),
       };
+    },
+  },
+  {
+    id: "watchdog-resets-node",
+    title: "nodes that a restart of the switch would reset in spite of their leases",
+    basis: "computed",
+    severity: "notice",
+    *find({ working }) {
+      for (const { kind, ...found } of switchRestartResets(working))
+        yield { subject: kind, ...found };
+    },
+  },
+  {
+    id: "watchdog-unit-leaves-processes",
+    title: "a unit whose stop can leave processes, which gets a node without quorum reset",
+    basis: "observed",
+    severity: "notice",
+    *find(cluster) {
+      const { reports, services } = cluster;
+      const leased = namesOf(watched(cluster).filter(hasLease));
+      for (const service of services.filter(({ resource }) => resource.cls !== "ocf"))
+        for (const unit of unitsOf(service)) {
+          const nodes = reports
+            .filter(({ node, units }) => leased.includes(node) && units[unit]?.sparesProcesses)
+            .map(({ node }) => node);
+          if (nodes.length > 0)
+            yield {
+              subject: service.id,
+              nodes,
+              resources: [service.id],
+              text: say("watchdog-unit-leaves-processes.text", { unit }),
+              fix: shell`systemctl edit ${unit}`,
+            };
+        }
     },
   },
   {

@@ -6,7 +6,10 @@ import { installed } from "./source.ts";
 
 /** The settings by which one unit starts another. `Triggers` is that of a socket, a timer or a path. */
 const STARTS = ["Wants", "Requires", "BindsTo", "Upholds", "Triggers"];
-const PROPERTIES = ["Id,LoadState,UnitFileState,FragmentPath,DropInPaths,After", ...STARTS];
+const PROPERTIES = [
+  "Id,LoadState,UnitFileState,FragmentPath,DropInPaths,After,KillMode",
+  ...STARTS,
+];
 
 /** A machine can have thousands of these, and they start no services. */
 const PASSIVE = /\.(device|slice|swap|scope)$/;
@@ -18,6 +21,7 @@ export interface ShownUnit {
   load: string;
   enabled: boolean;
   after: string[];
+  sparesProcesses: boolean;
   files: string[];
   starts: { unit: string; by: string }[];
 }
@@ -43,6 +47,7 @@ export function parseUnit(block: string): ShownUnit {
     load: words("LoadState").join(),
     enabled: words("UnitFileState").join() === "enabled",
     after: words("After"),
+    sparesProcesses: ["process", "none"].includes(words("KillMode").join()),
     // The cluster puts drop-ins of its own under /run while a resource runs.
     files: [...words("FragmentPath"), ...words("DropInPaths")].filter(
       (path) => !path.startsWith("/run/"),
@@ -69,9 +74,15 @@ export async function unitStates(
   const ids = watched.map(([, { id }]) => id);
   const starters = await within(timeoutMs, startersOf(ids, resourceUnits, show));
   return Object.fromEntries(
-    existing.map(([name, { id, enabled, after }]) => [
+    existing.map(([name, { id, enabled, after, sparesProcesses }]) => [
       name,
-      { enabled, after, ...(id !== name && { aliasOf: id }), starters: starters?.get(id) ?? [] },
+      {
+        enabled,
+        after,
+        ...(sparesProcesses && { sparesProcesses }),
+        ...(id !== name && { aliasOf: id }),
+        starters: starters?.get(id) ?? [],
+      },
     ]),
   );
 }

@@ -16,6 +16,7 @@ import {
 } from "../../node/mod.ts";
 import type { Log, RingEvent, RingPort, Silence } from "../../ports/mod.ts";
 import type { WatcherStatus } from "../../sbd/mod.ts";
+import type { Look } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { AgentHost } from "../agents/agent-host.ts";
 import { askRing } from "../clients/ring-control.ts";
@@ -51,6 +52,8 @@ export interface RunMarker {
 export interface SchedulerPort {
   /** `cib` may be read only until this returns. */
   run(run: number, cib: Element, time: LocalTime): void;
+  /** Null if the scheduler fails. */
+  look(cib: Element, node: string, time: LocalTime): Promise<Look | null>;
 }
 
 /** One search at a time; `cib` may be read only until this returns. */
@@ -255,6 +258,11 @@ export class EngineHost {
           effect.cib,
           localTime(clock.wallMs(), this.#options.node.timeZone),
         );
+        return;
+      case "plan-look":
+        void this.#scheduler
+          .look(effect.cib, effect.node, localTime(clock.wallMs(), this.#options.node.timeZone))
+          .then((look) => this.#step({ type: "look-planned", round: effect.round, look }));
         return;
       case "remote-connect": {
         const { link, host, port } = effect;

@@ -125,6 +125,13 @@ export class SystemdManager {
     return unmet;
   }
 
+  /** Whether the unit's cgroup has a process. */
+  async hasProcesses(unit: string, over: Over): Promise<boolean> {
+    const call = { ...MANAGER, member: "GetUnitProcesses", arguments: [unit] };
+    // The reply is an array, which begins with its length.
+    return new Reader((await this.#bus.call(call, over)).body).uint32() > 0;
+  }
+
   async hasJob(unit: string, over: Over): Promise<boolean> {
     return namesJob(await this.#variant(await this.#load(unit, over), "Unit", "Job", over));
   }

@@ -12,6 +12,7 @@ import { INVALID_NAME, isUp, SystemdManager } from "./systemd-manager.ts";
 import { isDraining, ownSockets, partsOf, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
 import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 import { UnitChanges } from "./unit-changes.ts";
+import { unitWithProcesses } from "./unit-processes.ts";
 
 /** While a job goes on, or a unit is neither up nor down. */
 const POLL_MS = 200;
@@ -154,6 +155,12 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     if (takenBack || (up && task.manager.takeReloaded())) await avoidCycles(task);
     if (!up) task.deaths.foundDown(task.unit);
     return up ? Ocf.ok : Ocf.notRunning;
+  },
+  async inspect(task) {
+    if (await restsUp(task)) return Ocf.ok;
+    const unit = await unitWithProcesses(task.manager, task.unit, task.over);
+    if (unit !== null) throw new Error(`${unit} is stopped, but has left a process`);
+    return Ocf.notRunning;
   },
   async start(task) {
     if (!(await exists(task))) throw notFound(task.unit);

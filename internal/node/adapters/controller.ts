@@ -43,7 +43,8 @@ export class ControllerAdapter {
     if (event.type === "left" && event.nodeDown) this.#lostMs.set(event.node.name, now.monotonicMs);
     if (event.type === "scheduled" && event.graph !== null)
       this.#parts.executor.deleted.restoreStops(event.graph);
-    for (const effect of this.#dc.step(event, { cib, nowMs, timeZone })) {
+    const isEmptying = this.#parts.emptying.isUrgent;
+    for (const effect of this.#dc.step(event, { cib, nowMs, timeZone, isEmptying })) {
       effects.emit({ type: "from-controller", effect });
     }
     this.#timeTransition();
@@ -66,10 +67,12 @@ export class ControllerAdapter {
         return changes.own(effect.reason, effect.changes, null, null);
       case "schedule": {
         const dated = statusDates.inOwnTime(cib, now);
+        const stopsAll = this.#parts.lastVotes.endsQuorum || this.#parts.emptying.stopsAll;
         const known = {
           feedsWatchdog: options.watchdog !== null,
-          quorumLost: effect.quorumLost || this.#parts.lastVotes.endsQuorum,
-          stopsAll: this.#parts.lastVotes.endsQuorum,
+          quorumLost: effect.quorumLost || stopsAll,
+          stopsAll,
+          pendingMs: this.#parts.lease.lapse.pendingMs,
         };
         return effects.emit({
           type: "schedule",

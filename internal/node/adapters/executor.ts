@@ -104,7 +104,10 @@ export class ExecutorAdapter {
 
   step(event: ExecutorEvent): void {
     const { effects, now } = this.#parts;
-    if (event.type === "execute") this.#parts.health.operationBegins(event.request);
+    if (event.type === "execute") {
+      this.#parts.health.operationBegins(event.request);
+      this.#parts.emptying.operationBegins(event.request);
+    }
     for (const effect of this.#executor.step(event, now)) {
       effects.emit({ type: "from-executor", effect });
     }
@@ -136,13 +139,17 @@ export class ExecutorAdapter {
 
   #result(result: OperationResult): void {
     const { request, rc } = result;
-    if (request.inBackground) return this.strays.probed(result);
+    if (request.inBackground) {
+      this.strays.probed(result);
+      return this.#parts.emptying.probed(result);
+    }
     this.strays.follow(result);
     this.#parts.health.operationEnded(result);
     if (isProbe(request)) this.#parts.remotes.probed(request.resource, rc === Ocf.notRunning);
     // A change without a result is a refresh that had to wait.
     this.apply(this.local.result(result, this.deleted.has(result.request.resource)), "client");
     this.#parts.leaving.operationEnded();
+    this.#parts.effects.afterwards(() => this.#parts.emptying.operationEnded(result));
     if (result.status !== OpStatus.CANCELLED) this.alert(this.#parts.options.nodeName, result);
   }
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { ExitCode } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
-import { findNodeState, leftRunning, leftWithServices } from "../../controller/mod.ts";
+import { findNodeState, leftRunning } from "../../controller/mod.ts";
 import {
   checkedWatchdogs,
   type FenceRecord,
@@ -16,6 +16,7 @@ import type { Element } from "../../xml/mod.ts";
 import type { Notes } from "../journal.ts";
 import type { Parts } from "../parts.ts";
 import { deviceAnswer, fenceAnswer } from "../tools/fencing.ts";
+import { mayBeDisarmed } from "../watchdog/disarmed.ts";
 
 /** The fencer within a node: what it asks for, and who has to hear that a node was fenced. */
 export class FencerAdapter {
@@ -43,7 +44,7 @@ export class FencerAdapter {
       watchdogProofOf: (nodeId) => parts.resetWaits.termsOf(nodeId).proof,
       awaitReset: (nodeId, fullMs) => parts.resetWaits.begin(nodeId, fullMs),
       bothSidesMayFence: () => this.#bothSidesMayFence(),
-      leftDisarmed: (name) => leftWithServices(parts.cib, name),
+      leftDisarmed: (name) => mayBeDisarmed(parts, name),
       lacksSbdWatcher: (name) =>
         (options.watchdog?.watcher?.disks ?? 0) === 0 && this.#isClusterNode(name),
     });
@@ -158,6 +159,7 @@ export class FencerAdapter {
       );
       return leaving.exit(ExitCode.TEMPFAIL);
     }
+    if (record.delegate === HUMAN) this.#parts.lease.lapse.confirmedByHand(target);
     if (action !== "on") this.#expel(record);
     if (action !== "on" && target !== options.nodeName && this.#isClusterNode(target))
       this.#parts.group.fenced(target);

@@ -93,7 +93,7 @@ export class LocalResources {
    */
   recordStray(found: OperationResult): LocalOutcome {
     this.#callId += 1;
-    const { inBackground: _, ...probe } = found.request;
+    const { inBackground: _, seeksLeftovers: __, ...probe } = found.request;
     const request = { ...probe, callId: this.#callId, userData: this.#callId + OWN_PROBE };
     const erasure = this.#history.erase(request.resource, []);
     const recorded = this.#settle({ ...found, request }, false);

@@ -30,7 +30,7 @@ export const operationRequest = z.object({
   startDelayMs: amount,
   parameters: z.record(text, text),
   userData: text,
-} satisfies Fields<Omit<OperationRequest, "inBackground">>);
+} satisfies Fields<Omit<OperationRequest, "inBackground" | "seeksLeftovers">>);
 
 const parameter = z.object({
   name: text,

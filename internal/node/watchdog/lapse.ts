@@ -1,12 +1,19 @@
-import { findNodeState, leftWithServices, nodeStatePath } from "../../controller/mod.ts";
+import { assert } from "../../base/mod.ts";
+import { propertiesOf } from "../../cib/mod.ts";
+import { findNodeState, isZero, leftWithServices, nodeStatePath } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 
-/** A node that outlives its quorum forgets what a reset would have made it forget. internal/README.md has the argument. */
+/** An administrator's word that a node is off holds this long without quorum. Later, somebody may have powered it on. */
+const CONFIRMATION_MS = 600_000;
+
+/** A node that outlives its quorum forgets what a reset would have made it forget. This is step 7 of the argument in internal/README.md. */
 export class Lapse {
   /** The states that were deleted in this lapse, by node id. They tell what was left running there. */
   readonly forgotten = new Map<number, Element>();
   readonly #parts: Parts;
+  /** When each node was confirmed to be off in this lapse, by name. */
+  readonly #confirmedMs = new Map<string, number>();
   /** The last confirmed moment of the previous run. */
   #endedMs = -Infinity;
 
@@ -14,14 +21,40 @@ export class Lapse {
     this.#parts = parts;
   }
 
+  /**
+   * How long the DC waits for the engine of an unseen node whose ring runs; undefined: as configured. Every lapse
+   * makes such a node unseen again, and nothing starts until it is fenced. Waiting for its watchdog
+   * does that node no harm, but a fence device would restart it whenever it is slow to boot.
+   */
+  get pendingMs(): number | undefined {
+    const { cib, lease, membership } = this.#parts;
+    if (membership.quorum?.quorate !== true) return undefined;
+    const properties = propertiesOf(this.#parts);
+    if (!lease.isInEffect || properties.configured("node-pending-timeout") !== undefined)
+      return undefined;
+    const resources = cib.first("configuration")?.first("resources");
+    const hasDevice = ["primitive", "template"]
+      .flatMap((kind) => resources?.descendants(kind) ?? [])
+      .some((each) => each.get("class") === "stonith" && each.get("type") !== "fence_watchdog");
+    return hasDevice ? undefined : Math.max(1_000, properties.get("dc-deadtime"));
+  }
+
+  confirmedByHand(name: string): void {
+    if (this.#parts.lease.isInEffect) this.#confirmedMs.set(name, this.#parts.now.monotonicMs);
+  }
+
   /** With each feeding. */
   tick(): void {
-    const { fencer, group, lease } = this.#parts;
+    const { executor, fencer, group, lease } = this.#parts;
     if (!lease.isInEffect || !group.synced) return;
-    if (!this.#mayCountAsFenced) return this.forgotten.clear();
+    if (!this.#mayCountAsFenced) {
+      this.#confirmedMs.clear();
+      return this.forgotten.clear();
+    }
     fencer.forgetUnrecorded();
     this.#forgetAbsentNodes();
     if (this.#endedMs === lease.confirmedMs || lease.doubt() !== null) return;
+    assert(executor.local.services.length === 0, "a new run begins while a service runs");
     this.#endedMs = lease.confirmedMs;
     group.lineage.beginRun();
   }
@@ -35,11 +68,15 @@ export class Lapse {
 
   /** A node that was down may have come up on the other side. One that is expected is fenced anyway. */
   #forgetAbsentNodes(): void {
-    const { changes, cib, group, leadership, membership, names } = this.#parts;
+    const { changes, cib, group, leadership, membership, names, now } = this.#parts;
     for (const node of names.configured) {
       const state = findNodeState(cib, node.uuid);
+      if (state?.get("expected") === "member" && !isZero(state.get("crmd")))
+        this.#confirmedMs.delete(node.name);
       if (state === null || state.get("expected") === "member") continue;
       if (membership.quorum?.members.includes(node.nodeId)) continue;
+      if (now.monotonicMs - (this.#confirmedMs.get(node.name) ?? -Infinity) < CONFIRMATION_MS)
+        continue;
       // Only this state tells that its watchdog is off, so that no wait fences it.
       if (leftWithServices(cib, node.name)) continue;
       this.forgotten.set(node.nodeId, state);

@@ -1,5 +1,10 @@
 import { historiesOf, propertiesOf, statesOf, stepDownOf } from "../../cib/mod.ts";
-import { findNodeState, isUnderWay, leftRunning } from "../../controller/mod.ts";
+import {
+  findNodeState,
+  isUnderWay,
+  leftRunning,
+  stopsWithoutQuorum,
+} from "../../controller/mod.ts";
 import type { RingContact } from "../../ports/mod.ts";
 import type { Parts } from "../parts.ts";
 
@@ -49,9 +54,8 @@ export class LastVotes {
 
   answered(contact: RingContact): void {
     this.#answer = contact;
-    // With another policy, the loss of quorum is meant to be ignored, or to fence.
     const stops = (): boolean =>
-      ["stop", "demote", "freeze"].includes(propertiesOf(this.#parts).get("no-quorum-policy"));
+      stopsWithoutQuorum(propertiesOf(this.#parts).get("no-quorum-policy"));
     this.#setEndsQuorum(this.#leaving.size > 0 && !contact.keepsQuorum && stops());
   }
 

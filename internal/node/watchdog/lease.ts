@@ -1,11 +1,10 @@
-import { ExitCode } from "../../base/mod.ts";
+import { assert, ExitCode } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
 import { findNodeState, nodeStateUpdate } from "../../controller/mod.ts";
 import type { RingContact } from "../../ports/mod.ts";
 import { LEASE_ATTRIBUTE, leaseMs, PROOF_ATTRIBUTE } from "../../sbd/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
-import { doubtOf, resourceOptions } from "./doubt.ts";
 import { Lapse } from "./lapse.ts";
 import { recordLastingProof } from "./lasting-proof.ts";
 
@@ -13,7 +12,7 @@ import { recordLastingProof } from "./lasting-proof.ts";
 const ANSWER_MS = 2_000;
 const STEPS_UP = ["start", "promote", "migrate_from"];
 
-/** For how long this node is entitled to run services. internal/README.md has the argument. */
+/** For how long this node is entitled to run services. The steps are those of "Why fencing by watchdog is safe" in internal/README.md. */
 export class Lease {
   /** Until then, this node's ring is known to have been whole and quorate. */
   confirmedMs = -Infinity;
@@ -58,6 +57,7 @@ export class Lease {
     return leaseMs(options.watchdog?.timeoutMs ?? 0, { tokenMs, consensusMs, deviceSyncMs });
   }
 
+  /** Step 2: for one lease from a confirmed moment, and only with quorum. */
   get isHeld(): boolean {
     const { membership, now } = this.#parts;
     return (
@@ -66,7 +66,7 @@ export class Lease {
   }
 
   doubt(): string | null {
-    return doubtOf(this.#parts);
+    return this.#parts.emptying.doubt();
   }
 
   /** The rules cannot hold where a node is to start services without quorum. */
@@ -75,7 +75,7 @@ export class Lease {
     this.#isConfigured =
       properties.get("watchdog-lease") &&
       properties.get("no-quorum-policy") !== "ignore" &&
-      !resourceOptions(this.#parts.cib, "requires").includes("nothing");
+      !startsWithoutQuorum(this.#parts.cib);
     this.#isProofDue = true;
     this.ask();
   }
@@ -172,11 +172,13 @@ export class Lease {
     if (membership.quorum?.ringId.seq !== BigInt(contact.ringSeq)) return;
     lastVotes.answered(contact);
     if (contact.confirmedMs === null) return;
+    // Step 2: counted from the question, a slow answer can only shorten the lease.
+    assert(askedMs <= this.#parts.now.monotonicMs, "the ring has answered before it was asked");
     this.confirmedMs = Math.max(this.confirmedMs, askedMs - contact.confirmedMs);
     resetWaits.answered(contact);
   }
 
-  /** Not while the peers may be counting down to this node's reset, which an empty node can outlive. */
+  /** Step 3: not while the peers may be counting down to this node's reset, which an empty node can outlive. */
   get #mayStart(): boolean {
     const { fencer, options, watchdog } = this.#parts;
     if (watchdog !== null && fencer.isFencing(options.nodeName)) return false;
@@ -194,4 +196,11 @@ export class Lease {
     this.#refused.push(transitionKey);
     return true;
   }
+}
+
+/** Some resource, or the defaults, may have `requires=nothing`. */
+function startsWithoutQuorum(cib: Element): boolean {
+  return (cib.first("configuration")?.descendants("meta_attributes") ?? [])
+    .flatMap((set) => set.elements("nvpair"))
+    .some((pair) => pair.get("name") === "requires" && pair.get("value") === "nothing");
 }

@@ -1,3 +1,4 @@
+import { assert } from "../../base/mod.ts";
 import type { ResetWait } from "../../fencer/mod.ts";
 import type { RingContact, RingQuorum } from "../../ports/mod.ts";
 import {
@@ -18,7 +19,7 @@ interface Terms {
   proof: WatchdogProof | null;
 }
 
-/** When another node is empty or reset for certain. internal/README.md has the argument. Maps are by node id. */
+/** When another node is empty or reset for certain. The steps are those of the argument in internal/README.md. Maps are by node id. */
 export class ResetWaits {
   readonly #parts: Parts;
   /** As they were when each engine was lost. */
@@ -101,6 +102,8 @@ export class ResetWaits {
     const endMs = this.#isInRing(nodeId)
       ? Math.max(orderedMs, sinceMs) + fullMs
       : this.#endAfterLoss(nodeId, sinceMs, fullMs);
+    assert(endMs > sinceMs, "the wait for a watchdog ends before it has begun");
+    // Step 6: unless this ring is confirmed, a member may have gone over to the lost node.
     return now.monotonicMs >= endMs && lease.confirmedMs >= endMs - REPORT_VALID_MS
       ? "over"
       : "running";
@@ -112,12 +115,15 @@ export class ResetWaits {
     const { lease, options } = this.#parts;
     const { atMs, partedMs, mergedMs } = this.#contact;
     const { leaseMs, proof } = this.termsOf(nodeId);
+    // Step 4: the lost node has not renewed its lease after this moment.
     const renewedMs = Math.max(atMs - (partedMs[nodeId] ?? mergedMs), this.#quorateSinceMs);
     // A reload may have lengthened the lease just before the loss.
     const expiredMs = renewedMs + Math.max(leaseMs ?? 0, lease.lengthMs);
     const fromMs = Math.max(lostMs, renewedMs);
     const unproven = { watchdogMs: options.watchdog!.timeoutMs, fullMs };
+    // Step 5: the rest of the lease, the watcher's trust in a report, and the watchdog.
     const waitMs = waitAfterLossMs(expiredMs - fromMs, proof, unproven);
+    assert(fromMs + waitMs > expiredMs, "the wait for a watchdog ends within the lease");
     // A node that has announced no lease may follow the earlier rules.
     return fromMs + Math.max(waitMs, leaseMs === null ? fullMs : 0);
   }

@@ -1,4 +1,4 @@
-import { newMistakes, whyInvalid } from "../../cib/mod.ts";
+import { localDate, newMistakes, propertiesAt, whyInvalid } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { checkSchemaBooleans } from "../checks/schema-booleans.ts";
 import { parseSchemaVersion } from "../cib/version.ts";
@@ -167,6 +167,14 @@ export class PcsContext {
     }
     for (const text of newMistakes(before, after)) this.report.warning(text);
     this.report.all(lostFencing(before, after, localNow(this.env), this.addsOwnAdvice));
+    if (
+      this.env.cib.live &&
+      propertiesAt(after, localDate(localNow(this.env))).get("watchdog-lease")
+    ) {
+      // Only these clusters pay for loading the scheduler.
+      const { newResets } = await import("../stonith/new-resets.ts");
+      this.report.all(newResets(before, after, localNow(this.env)));
+    }
     this.forgetCib();
     this.upgradeReported = false;
   }

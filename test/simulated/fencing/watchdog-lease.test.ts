@@ -1,6 +1,8 @@
 /** The clusters of `muster init`, with watchdog-lease. Every fencing is judged by what really runs. */
 
 import { expect, setDefaultTimeout, test } from "bun:test";
+import { resetCause } from "../../../internal/forecast/mod.ts";
+import { unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { type SiteOptions, WatchdogSite } from "./watchdog-site.ts";
 
 setDefaultTimeout(120_000);
@@ -95,21 +97,20 @@ test("the waits for two nodes overlap, even if they are fenced in turn", () => {
 
 test.each<[string, (site: WatchdogSite) => unknown]>([
   [
-    "unmanaged or in maintenance",
+    "app is running",
     (site) => {
-      site.strike("meta app target-role Stopped");
+      site.strike("meta app maintenance true");
       site.cluster.run(2_000);
-      site.strike("meta app is-managed false");
+      site.cluster.world.clones.add("app");
+      site.cluster.world.arrive("node3", "app", 0);
     },
   ],
-  ["unmanaged or in maintenance", (site) => site.strike("meta app maintenance true")],
-  ["unmanaged or in maintenance", (site) => site.strike("maintenance node3 on")],
+  ["the probe of app has failed", (site) => site.strike("agent node3/app/monitor rc=1")],
+  ["the state of app is not known", (site) => site.strike("agent node3/app/monitor takes=50000")],
+  ["have not been probed", (site) => site.strike("scheduler node3 takes=50000")],
   ["may be migrating", (site) => site.strike("meta app allow-migrate true")],
   ["it uses DLM", ({ cluster }) => Object.assign(cluster.machine("node3"), { usesDlm: true })],
-  [
-    "the state of app is not known",
-    ({ cluster }) => cluster.machine("node3").forcedStarts.add("app"),
-  ],
+  ["app was started by hand", ({ cluster }) => cluster.machine("node3").forcedStarts.add("app")],
   ["has stopped reporting", (site) => site.strike("pause-engine node3")],
   ["has no quorum", (site) => site.strike("option no-quorum-policy ignore")],
   ["has no quorum", (site) => site.strike("option watchdog-lease false")],
@@ -123,6 +124,99 @@ test.each<[string, (site: WatchdogSite) => unknown]>([
   expect(site.cluster.log.find((line) => line.includes("takes this machine down"))).toContain(
     reason,
   );
+});
+
+const VOTER = (discovery: string, score: string, operation: string): string =>
+  `modify constraints <constraints><rsc_location id="voter" rsc-pattern="." resource-discovery="${discovery}">` +
+  `<rule id="rule" score="${score}"><expression id="name" attribute="#uname" operation="${operation}" value="node3"/>` +
+  "</rule></rsc_location></constraints>";
+const ORDER =
+  'modify constraints <constraints><rsc_order id="order" first="app" then="web"/></constraints>';
+
+/** `app` runs on node1, `web` on node2, and node3 has been restarted since the change. */
+test.each<[string[], string[]]>([
+  [[ORDER], []],
+  [["option no-quorum-policy freeze"], []],
+  [["option enable-startup-probes false"], []],
+  [["option transition-delay 12s"], []],
+  [[VOTER("never", "-INFINITY", "eq")], []],
+  [[VOTER("exclusive", "0", "ne")], []],
+  [[VOTER("never", "-INFINITY", "eq"), "meta app allow-migrate true"], ["node2"]],
+  [["meta app allow-migrate true"], ["node2", "node3"]],
+  [["meta app maintenance true"], ["node1"]],
+  [[ORDER, "meta web is-managed false"], ["node2"]],
+  [["maintenance node3 on"], []],
+  [["maintenance node2 on"], ["node2"]],
+  [["option maintenance-mode true"], ["node1", "node2"]],
+])(
+  "a restart of the switch resets only the nodes that the forecast names (%#)",
+  (lines, resets) => {
+    const site = siteOf();
+    const { cluster } = site;
+    for (const line of lines) site.strike(line);
+    cluster.run(2_000);
+    site.strike("stop-cluster node3", 5_000);
+    cluster.run(20_000);
+    const { node, clockMs } = cluster.machine("node1");
+    const working = unpackStatus(node!.cib, { nowMs: clockMs, rules: "muster" });
+    const named = working.nodes.filter((each) => resetCause(working, each) !== null);
+    site.strike("isolate all");
+    cluster.run(30_000);
+    expect([site.resets.toSorted(), named.map(({ name }) => name)]).toEqual([resets, resets]);
+    expect(site.names.flatMap((name) => cluster.world.activeOn(name))).toEqual([]);
+  },
+);
+
+test("a node whose stop leaves a process is reset before its peers take over", () => {
+  const site = siteOf();
+  const { cluster } = site;
+  site.strike(
+    'modify resources <resources><primitive id="jobs" class="systemd" type="jobs"/></resources>',
+  );
+  cluster.run(2_000);
+  site.strike("agent */jobs/stop leaves");
+  site.strike("isolate holder:jobs");
+  cluster.run(60_000);
+  expect([site.resets, cluster.world.violations]).toEqual([["node3"], []]);
+  expect(cluster.log.join()).toContain("has left a process");
+});
+
+test("an engine that crashes while its node has to stop does not wait for absent nodes", () => {
+  const site = siteOf();
+  const { cluster } = site;
+  site.strike("isolate node1");
+  cluster.run(6_000);
+  site.strike("kill-engine node1", 200);
+  cluster.run(40_000);
+  expect([site.resets, cluster.world.violations]).toEqual([[], []]);
+});
+
+test("a pending node is not fenced by a side without quorum", () => {
+  const site = siteOf({ nodes: 5 });
+  site.strike("hold-engine node2");
+  site.strike("power-off all");
+  site.strike("power-on node1 node2");
+  site.cluster.run(90_000);
+  expect(site.cluster.log.join()).not.toContain("Requesting fencing");
+});
+
+test("a copy that the look finds is stopped, and the node lives on", () => {
+  const site = siteOf();
+  const { world } = site.cluster;
+  world.clones.add("app");
+  world.arrive("node3", "app", 0);
+  site.strike("isolate node3");
+  site.cluster.run(60_000);
+  expect([site.resets, world.activeOn("node3"), world.violations]).toEqual([[], [], []]);
+});
+
+test("an engine that crashes on an empty node without quorum looks at once, and lives on", () => {
+  const site = siteOf();
+  site.strike("isolate node3");
+  site.cluster.run(30_000);
+  site.strike("kill-engine node3", 200);
+  site.cluster.run(30_000);
+  expect(site.resets).toEqual([]);
 });
 
 test("a start that reaches an idle node after its lease is not carried out", () => {
@@ -340,6 +434,119 @@ test("a node that was stopped in maintenance is not taken for reset after a time
   cluster.run(90_000);
   expect(["app", "web"].map((id) => cluster.world.where(id))).toEqual([["node1"], ["node2"]]);
 });
+
+const marksOn = ({ cluster }: WatchdogSite, name: string): string[] =>
+  cluster
+    .machine(name)
+    .node!.cib.descendants("nvpair")
+    .filter((pair) => pair.get("name") === "#left-running")
+    .map(({ id }) => id);
+
+/** node1 of a pair runs `app` without its cluster, and node2 has just booted. */
+function leftRunning(setting: string, stops: string[]): WatchdogSite {
+  const site = siteOf({ nodes: 2 });
+  for (const line of [setting, ...stops, "power-off node2", "power-on node2"]) {
+    site.strike(line);
+    site.cluster.run(10_000);
+  }
+  return site;
+}
+
+test.each([
+  ["maintenance node1 on", ["stop-cluster node1"], "maintenance node1 off"],
+  ["meta app is-managed false", ["stop-cluster node1"], "meta app is-managed true"],
+  ["option maintenance-mode true", ["stop-cluster all"], "option maintenance-mode false"],
+  [
+    "option maintenance-mode true",
+    ["stop-cluster node2", "stop-cluster node1"],
+    "option maintenance-mode false",
+  ],
+])(
+  "no wait fences a node that has left services running, also after a boot: %s, %j",
+  (on, stops, off) => {
+    const site = leftRunning(on, stops);
+    const { cluster } = site;
+    site.strike(off);
+    cluster.run(120_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node1"], []]);
+    expect(cluster.log.join()).toContain("No watchdog will reset node1");
+    site.strike("start-engine node1");
+    cluster.run(30_000);
+    expect([cluster.world.where("app"), marksOn(site, "node2")]).toEqual([["node1"], []]);
+  },
+);
+
+test("a confirmation ends the mark of a node that has left services running", () => {
+  const site = leftRunning("maintenance node1 on", ["stop-cluster node1"]);
+  site.strike("power-off node1");
+  site.strike("confirm node1");
+  site.cluster.run(30_000);
+  expect([site.holder, marksOn(site, "node2")]).toEqual(["node2", []]);
+});
+
+test("an empty node that was stopped in maintenance holds up nobody after a restart of the switch", () => {
+  const site = siteOf();
+  for (const line of ["maintenance node3 on", "halt node3"]) {
+    site.strike(line);
+    site.cluster.run(10_000);
+  }
+  site.strike("isolate all", 20_000);
+  site.cluster.run(20_000);
+  expect(secondsUntil(site, isServing(site))).toBeLessThan(60);
+});
+
+test("nodes in maintenance that are stopped one after the other are not reset", () => {
+  const site = siteOf();
+  site.strike("option maintenance-mode true");
+  for (const node of ["node3", "node2", "node1"]) {
+    site.cluster.run(2_000);
+    site.strike(`stop-cluster ${node}`);
+  }
+  site.cluster.run(60_000);
+  expect([site.resets, site.holder]).toEqual([[], "node1"]);
+});
+
+test("a node in maintenance that is stopped without quorum leaves its watchdog armed", () => {
+  const site = siteOf();
+  const { cluster } = site;
+  site.strike("maintenance node1 on");
+  cluster.run(2_000);
+  site.strike("isolate node1");
+  secondsUntil(site, () => cluster.machine("node1").engine!.quorum?.quorate === false);
+  site.strike("stop-cluster node1");
+  cluster.run(60_000);
+  expect([site.resets, cluster.world.violations]).toEqual([["node1"], []]);
+});
+
+test("a node whose ring runs without its engine holds up nobody after a restart of the switch", () => {
+  const site = siteOf();
+  site.strike("hold-engine node3");
+  site.strike("halt node3", 10_000);
+  site.cluster.run(25_000);
+  site.strike("isolate all", 20_000);
+  site.cluster.run(20_000);
+  expect(secondsUntil(site, isServing(site))).toBeLessThan(50);
+  site.repair();
+  expect([site.cluster.machine("node3").lives, site.cluster.world.violations]).toEqual([1, []]);
+});
+
+test.each([
+  [60_000, 0, 2],
+  [660_000, 20, 45],
+])(
+  "a confirmation by hand without quorum, %d ms ago: services start after %d to %d s",
+  (agoMs, least, most) => {
+    const site = siteOf();
+    const { cluster } = site;
+    site.strike("power-off node2 node3");
+    cluster.run(30_000);
+    for (const node of ["node2", "node3"]) cluster.call("node1", "fenceConfirm", { node });
+    cluster.run(agoMs);
+    for (const nodeId of [2, 3]) cluster.ring.files.remove(nodeId);
+    cluster.ring.reload();
+    expect(secondsUntil(site, isServing(site))).toBeWithin(least, most);
+  },
+);
 
 test("nodes that boot at the same moment know each other's proofs", () => {
   const site = siteOf({ seed: 1138 });

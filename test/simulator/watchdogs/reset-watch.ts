@@ -1,6 +1,11 @@
+import { localTime } from "../../../internal/base/mod.ts";
+import { hasLease, resetCause } from "../../../internal/forecast/mod.ts";
+import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import type { Element } from "../../../internal/xml/mod.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";
 import { type Deed, KILLED } from "../world.ts";
+import { timeZone } from "../zones.ts";
 
 const LOOK_MS = 250;
 /** An operation that takes longer can make a node late with its stops. */
@@ -36,7 +41,7 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
   });
 }
 
-/** A node is reset only after trouble on its side of the network, such as a late or failed stop. */
+/** A node is reset only where `muster check` has said so, or after trouble on its side, such as a late or failed stop. */
 export class ResetWatch {
   readonly #cluster: SimulatedCluster;
   readonly #fail: (text: string) => void;
@@ -44,6 +49,8 @@ export class ResetWatch {
   readonly #troubledMs = new Map<Machine, number>();
   /** When each machine's engine last had quorum, or a ring that was not yet formed. */
   readonly #unawareMs = new Map<Machine, number>();
+  /** The CIB that each machine had when it last knew of no loss of quorum. */
+  readonly #cibs = new Map<Machine, Element>();
   /** The operations under way, by `NODE/LIFE/RESOURCE`. */
   readonly #underWay = new Map<string, Deed>();
   /** Where the last start or stop has failed, by the same key. */
@@ -86,6 +93,8 @@ export class ResetWatch {
     const { machines, queue, ring } = this.#cluster;
     for (const machine of machines) {
       if (this.#hasTrouble(machine)) this.#troubled(machine);
+      if (machine.engine?.quorum?.quorate && machine.node!.synced)
+        this.#cibs.set(machine, machine.node!.cib);
       if (machine.engine?.quorum?.quorate !== false || ring.forming)
         this.#unawareMs.set(machine, queue.nowMs);
     }
@@ -115,11 +124,25 @@ export class ResetWatch {
         this.#troubledMs.set(other, queue.nowMs);
   }
 
+  #isAnnounced({ name, clockMs }: Machine, cib: Element): boolean {
+    const now = localTime(clockMs, timeZone(this.#cluster.zone));
+    const working = unpackStatus(cib, { ...now, rules: "muster" });
+    const node = working.nodesByName.get(name);
+    return node !== undefined && (!hasLease(node) || resetCause(working, node) !== null);
+  }
+
   #reset(machine: Machine): void {
     this.#look();
     const { queue, watchdogMs } = this.#cluster;
     const lastFedMs = queue.nowMs - machine.watchdogFactor * watchdogMs!;
     if (lastFedMs - (this.#troubledMs.get(machine) ?? -Infinity) < watchdogMs!) return;
+    // The administrator may have changed something since the loss.
+    if (
+      [this.#cibs.get(machine), machine.node?.cib].some(
+        (cib) => cib && this.#isAnnounced(machine, cib),
+      )
+    )
+      return;
     const running = this.#cluster.world.activeOn(machine.name);
     // L111: a ring that does not form reports no loss of quorum.
     const wasLate = this.#unawareMs.get(machine)! > lastFedMs + watchdogMs! - EMPTYING_MS;

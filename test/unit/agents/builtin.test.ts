@@ -47,10 +47,14 @@ function run(
   action: string,
   parameters: Record<string, string> = {},
   timeoutMs = 20_000,
+  variables = {},
 ): Promise<RunOutcome> {
   const [standard = "", provider = "", type = ""] = name.split(":");
   const agent = { class: standard, provider, type };
-  const env = agentEnvironment({ resource: "r1", agent, parameters }, options());
+  const env = agentEnvironment(
+    { resource: "r1", agent, parameters },
+    { ...options(), env: variables },
+  );
   return new Promise((resolve) => {
     createAgentHost(builtinAgents, noUnits, { write: () => {} }).start(
       { type: "run", run: "1", agent, action, env, timeoutMs },
@@ -357,6 +361,22 @@ describe("process", () => {
       isHeld: () => Bun.spawnSync(["flock", "-n", lock, "true"]).exitCode !== 0,
     };
   }
+
+  test("a node without quorum finds a daemon that the stop has missed", async () => {
+    const noted = join(root, "daemon.pid");
+    const daemon = `setsid -f sh -c "echo \\$\\$ >${noted}; exec sleep 30"`;
+    const parameters = { command: `sh -c '${daemon}; exec sleep 30'` };
+    const look = () => run(name, "monitor", parameters, 20_000, { MUSTER_SEEK_LEFTOVERS: "1" });
+    expect(await codes(name, ["start"], parameters)).toEqual([0]);
+    while (!existsSync(noted) || readFileSync(noted, "utf8") === "") await Bun.sleep(20);
+    expect(await codes(name, ["stop", "monitor"], parameters)).toEqual([0, 7]);
+    expect(await look()).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("left a process"),
+    });
+    process.kill(Number(readFileSync(noted, "utf8")), "SIGKILL");
+    while ((await look()).code !== 7) await Bun.sleep(20);
+  }, 60_000);
 
   test("a program whose number cannot be noted does not run on", async () => {
     const { hold, isHeld } = holder("unnoted");

@@ -495,6 +495,24 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     "stonith-watchdog-timeout=16",
   ],
   ["watchdog-unproven", watchdogs("#watchdog-lease=9000"), "--prove-watchdog"],
+  [
+    "watchdog-resets-node",
+    {
+      ...watchdogs("#watchdog-lease=9000 #watchdog-proof=5000"),
+      defaults: "resource-stickiness=1 allow-migrate=true",
+    },
+  ],
+  [
+    "watchdog-unit-leaves-processes",
+    {
+      ...watchdogs("#watchdog-lease=9000 #watchdog-proof=5000"),
+      resources: unit,
+      report: {
+        units: { "haproxy.service": { enabled: false, after: [], sparesProcesses: true } },
+      },
+    },
+    "systemctl edit haproxy.service",
+  ],
   ["watchdog-without-lease", watchdogs("#watchdog-proof=5000"), "watchdog-lease=true"],
   [
     "watchdog-waits-for-arbitrator",

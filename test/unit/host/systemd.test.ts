@@ -39,7 +39,10 @@ afterEach(async () => {
 });
 
 /** The OCF code, or how it ended without one. */
-function run(operation: "start" | "stop" | "status", timeoutMs = 60_000): Promise<number | string> {
+function run(
+  operation: "start" | "stop" | "status" | "inspect",
+  timeoutMs = 60_000,
+): Promise<number | string> {
   const job = { type: "run-unit", run: "", unit: "a.service", operation, timeoutMs } as const;
   return new Promise((resolve) =>
     units.run(job, ({ outcome, code }) => resolve(outcome === "exited" ? code : outcome)),
@@ -61,6 +64,16 @@ test.each(["AUTH", "Hello", "Subscribe", "LoadUnit", "Get", "Reload", "StartUnit
     expect(systemd.troubles[member]).toEqual([]);
   },
 );
+
+test("an inspection finds what the stop of a unit, or of one of its parts, has left", async () => {
+  expect([await run("start"), await run("inspect"), await run("stop")]).toEqual([0, 0, 0]);
+  expect(await run("inspect")).toBe(7);
+  systemd.parts = { "a.service ConsistsOf": ["part.service"] };
+  for (const unit of ["a.service", "part.service"]) {
+    systemd.populated = [unit];
+    expect([await run("status"), await run("inspect")]).toEqual([7, "failed"]);
+  }
+});
 
 test("without a bus systemd is asked directly", async () => {
   renameSync(at("bus"), at("direct"));

@@ -1,0 +1,110 @@
+/**
+ * Step 8 of the argument in internal/README.md. An orderly stop disarms the watchdog,
+ * and in maintenance the services run on. No wait fences such a node. The
+ * status that says so ends with the peers' engines, so the configuration records it too, as a node attribute.
+ */
+import { withoutInstance } from "../../base/mod.ts";
+import { historiesOf, propertiesOf } from "../../cib/mod.ts";
+import {
+  type ClusterNode,
+  findNodeState,
+  isZero,
+  leftWithServices,
+  showsRunning,
+} from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { Parts } from "../parts.ts";
+import { isInMaintenance, isManaged } from "../watched-services.ts";
+import { lastingChange, lastingValue } from "./lasting-attribute.ts";
+
+const MARK = "#left-running";
+
+/** Whether that node's services may be running while its watchdog is off. */
+export function mayBeDisarmed(parts: Parts, name: string): boolean {
+  const { cib, names } = parts;
+  if (leftWithServices(cib, name)) return true;
+  const node = names.configured.find((each) => each.name === name);
+  if (node === undefined || !isMarked(parts, node)) return false;
+  const state = findNodeState(cib, node.uuid);
+  // Only an engine that has had quorum lets its node be reset for lack of it.
+  const isArmed = state?.get("expected") === "member" && state.get("quorum_seen") !== "0";
+  return !isArmed && !isDown(state);
+}
+
+/** Before this engine stops. It marks the other members too, because it would not hear of their stops. */
+export function markBeforeStop(parts: Parts): void {
+  if (parts.options.watchdog === null) return;
+  for (const node of parts.membership.nodes())
+    if (!isMarked(parts, node) && runsUnmanaged(parts, node)) setMark(parts, node, true);
+}
+
+/** Not if services stay here while this side has no quorum: a lost node may have it, and count on this watchdog. */
+export function mayDisarm({ cib, executor, lease, membership, names }: Parts): boolean {
+  const { quorum } = membership;
+  if (!lease.isInEffect || quorum?.quorate || executor.local.services.length === 0) return true;
+  const isLost = ({ nodeId, uuid }: ClusterNode): boolean =>
+    !quorum?.members.includes(nodeId) && findNodeState(cib, uuid)?.get("expected") === "member";
+  return !names.configured.some(isLost);
+}
+
+/** With each feeding. A node takes its own mark away, and the DC sees to those of the nodes that are down. */
+export function reviewMarks(parts: Parts): void {
+  const { cib, group, leadership, leaving, membership, names, options } = parts;
+  if (!group.synced || group.outbox.sending || membership.quorum?.quorate !== true) return;
+  for (const node of names.configured) {
+    const marked = isMarked(parts, node);
+    if (node.nodeId === options.nodeId) {
+      if (marked && !leaving.stopping && !mayRunUnmanaged(parts, node)) setMark(parts, node, false);
+    } else if (leadership.isDc && isDown(findNodeState(cib, node.uuid))) {
+      const isBack = group.members.some(({ nodeId }) => nodeId === node.nodeId);
+      if (!isBack && marked !== leftWithServices(cib, node.name)) setMark(parts, node, !marked);
+    }
+  }
+}
+
+function isMarked({ cib }: Parts, { nodeId }: ClusterNode): boolean {
+  return lastingValue(cib, nodeId, MARK) !== null;
+}
+
+function setMark({ changes, cib }: Parts, node: ClusterNode, isOn: boolean): void {
+  changes.own("client", [lastingChange(cib, node, MARK, isOn ? "true" : null)], null, null);
+}
+
+/** It has left in order, or was fenced. */
+function isDown(state: Element | null): boolean {
+  return state?.get("expected") === "down" && isZero(state.get("crmd"));
+}
+
+/** A stop of the cluster there would leave a service running. */
+function runsUnmanaged(parts: Parts, node: ClusterNode): boolean {
+  return historiesOn(parts, node).some(
+    (history) => showsRunning(history) && wouldStay(parts, node, withoutInstance(history.id)),
+  );
+}
+
+/** The same, or such a service has yet to be probed there. */
+function mayRunUnmanaged(parts: Parts, node: ClusterNode): boolean {
+  const probed = new Set(historiesOn(parts, node).map(({ id }) => withoutInstance(id)));
+  const isOpen = (primitive: Element): boolean =>
+    isService(primitive) && !probed.has(primitive.id) && wouldStay(parts, node, primitive.id);
+  return runsUnmanaged(parts, node) || primitivesOf(parts).some(isOpen);
+}
+
+/** The parts of a bundle are not among the primitives. If they are unmanaged, the DC marks their node once it is down. */
+function wouldStay(parts: Parts, { name }: ClusterNode, resource: string): boolean {
+  if (propertiesOf(parts).get("maintenance-mode") || isInMaintenance(parts.cib, name)) return true;
+  return primitivesOf(parts).some(({ id }) => id === resource) && !isManaged(parts, name, resource);
+}
+
+function historiesOn({ cib }: Parts, { uuid }: ClusterNode): Element[] {
+  const state = findNodeState(cib, uuid);
+  return state === null ? [] : historiesOf(state).filter(isService);
+}
+
+function primitivesOf({ cib }: Parts): Element[] {
+  return cib.first("configuration")?.first("resources")?.descendants("primitive") ?? [];
+}
+
+function isService(resource: Element): boolean {
+  return resource.get("class") !== "stonith";
+}

@@ -1,0 +1,123 @@
+/** Each takes one step out of "Why fencing by watchdog is safe" in internal/README.md, or a part of how a node empties itself. */
+import type { Bug } from "./hunt.ts";
+
+const STEPS = "simulated/fencing/watchdog-steps";
+const LEASE = "simulated/fencing/watchdog-lease";
+
+export const LEASE_BUGS: readonly Bug[] = [
+  {
+    name: "token-confirms-its-arrival",
+    file: "totem/contact.ts",
+    from: "this.confirmedAt = this.#tokenAt;",
+    to: "this.confirmedAt = nowMs;",
+    test: [STEPS, "step 1"],
+  },
+  {
+    name: "lease-never-expires",
+    file: "node/watchdog/lease.ts",
+    from: "this.confirmedMs + this.lengthMs",
+    to: "Infinity",
+    test: [STEPS, "step 2"],
+  },
+  {
+    name: "lives-on-although-something-runs",
+    file: "node/watchdog/lease.ts",
+    from: "return this.#parts.emptying.doubt();",
+    to: "return this.#parts.executor.local.busy ? null : this.#parts.emptying.doubt();",
+    init: true,
+    kinds: ["cut-off-with-a-bad-stop"],
+    faults: 2,
+    says: "while a service runs",
+  },
+  {
+    name: "operation-under-way-is-no-doubt",
+    file: "node/watchdog/emptying.ts",
+    from: "executor.busy().find(bringsUp)",
+    to: "executor.busy().find(() => false)",
+    test: [STEPS, "step 3"],
+  },
+  {
+    name: "stop-is-believed",
+    file: "executor/job.ts",
+    from: 'if (seeksLeftovers) return "inspect";',
+    to: "",
+    init: true,
+    kinds: ["stop-leaves-a-process"],
+    faults: 2,
+    says: "and runs a process of",
+  },
+  {
+    name: "stop-waits-for-a-lost-node",
+    file: "controller/bootstrap.ts",
+    from: "withoutLostServices(limited)",
+    to: "limited",
+    test: [LEASE, "a restart of the switch resets only"],
+  },
+  {
+    name: "wait-counts-from-before-a-merge",
+    file: "node/watchdog/wait.ts",
+    from: "Math.max(atMs - (partedMs[nodeId] ?? mergedMs), this.#quorateSinceMs)",
+    to: "atMs - (partedMs[nodeId] ?? 1e9)",
+    test: [STEPS, "step 4"],
+  },
+  {
+    name: "waits-too-short",
+    file: "node/watchdog/wait.ts",
+    from: "return fromMs +",
+    to: "return fromMs - 3_000 +",
+    test: [STEPS, "step 5"],
+  },
+  {
+    name: "wait-ends-in-an-unconfirmed-ring",
+    file: "node/watchdog/wait.ts",
+    from: " && lease.confirmedMs >= endMs - REPORT_VALID_MS",
+    to: "",
+    test: [STEPS, "step 6"],
+  },
+  {
+    name: "old-fencing-outlives-quorum",
+    file: "node/watchdog/lease.ts",
+    from: "this.lapse.tick();",
+    to: "",
+    test: [LEASE, "when quorum returns, a peer"],
+  },
+  {
+    name: "disarmed-node-is-forgotten",
+    file: "node/watchdog/disarmed.ts",
+    from: "return !isArmed && !isDown(state);",
+    to: "return false;",
+    init: true,
+    kinds: ["stopped-in-maintenance"],
+    faults: 2,
+    nodes: 2,
+    says: "counts as fenced, and runs",
+  },
+  {
+    name: "unheard-stop-disarms",
+    file: "node/leaving.ts",
+    from: "clean && mayDisarm(this.#parts)",
+    to: "clean",
+    test: [LEASE, "leaves its watchdog armed"],
+  },
+  {
+    name: "half-started-node-is-awaited",
+    file: "node/adapters/controller.ts",
+    from: "pendingMs: this.#parts.lease.lapse.pendingMs,",
+    to: "",
+    test: [LEASE, "whose ring runs without its engine"],
+  },
+  {
+    name: "confirmation-is-forgotten",
+    file: "node/watchdog/lapse.ts",
+    from: "const CONFIRMATION_MS = 600_000;",
+    to: "const CONFIRMATION_MS = 0;",
+    test: [LEASE, "a confirmation by hand"],
+  },
+  {
+    name: "vote-leaves-too-early",
+    file: "node/leaving.ts",
+    from: "if (keepsVote) return;",
+    to: "",
+    test: [LEASE, "halt all"],
+  },
+];
