@@ -7,7 +7,7 @@
  * `--equipment` for single faults with bounded outages, on clusters with levels, delays and tie breakers,
  * `--all-modes` for each of these in turn, by the seed,
  * `--clients` for hung services and lost service networks, judged by what a client gets,
- * `--init` for the clusters that `muster init` builds,
+ * `--init` or `--devices` for only the clusters that `muster init` builds, or only those with fence devices,
  * `--uneven-scheduler` for scheduler runs of varying length;
  * a seed with other faults: `--seed N --script FILE`;
  * or one told in a folder: `npm run sim -- --scenario NAME | all [--rewrite]`. See README.md here.
@@ -51,6 +51,7 @@ const { values } = parseArgs({
     "uneven-scheduler": { type: "boolean", default: false },
     equipment: { type: "boolean", default: false },
     clients: { type: "boolean", default: false },
+    devices: { type: "boolean", default: false },
     init: { type: "boolean", default: false },
     "all-modes": { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
@@ -77,14 +78,29 @@ function scenarios(which: string): never {
 const MODES = ["plain", "qdevice", "disks", "power-check", "equipment"] as const;
 
 function hasMode(mode: Exclude<(typeof MODES)[number], "plain">, seed: number): boolean {
-  return values[mode] === true || (values["all-modes"] && MODES[seed % MODES.length] === mode);
+  const isDrawn = values["all-modes"] && !isOfInit(seed) && MODES[seed % MODES.length] === mode;
+  return values[mode] === true || isDrawn;
+}
+
+/** Half of the seeds, unless an option asks for another cluster. They go in pairs, as odd and even seeds end differently. */
+function isOfInit(seed: number): boolean {
+  const others = [
+    "qdevice",
+    "disks",
+    "power-check",
+    "equipment",
+    "clients",
+    "devices",
+    "storm",
+  ] as const;
+  return values.init || (seed % 4 < 2 && !others.some((option) => values[option]));
 }
 
 function optionsOf(seed: number): RunOptions {
   const { storm, script, faults, nodes, kinds } = values;
   return {
     seed,
-    init: values.init,
+    init: isOfInit(seed),
     qdevice: hasMode("qdevice", seed),
     powerCheck: hasMode("power-check", seed),
     unevenScheduler: values["uneven-scheduler"],

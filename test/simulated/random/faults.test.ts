@@ -227,6 +227,17 @@ describe("random faults", () => {
     });
   }
 
+  test.each([
+    [1, "cut-off"],
+    [1, "half-started-node"],
+    [2, "stop-leaves-a-process"],
+    [3, "stopped-in-maintenance"],
+  ])("the cluster of muster init, seed %d: %s", (seed, kind) => {
+    expect(simulate({ seed, init: true, nodes: 3, faults: 1, kinds: [kind] }).violations).toEqual(
+      [],
+    );
+  });
+
   test("services start when quorum comes while its absence is still being recorded", () => {
     const steps =
       "at 10000: stop-cluster all for 9000\nat 11000: cut node1 | node2 for 9000\nat 30000: end";
