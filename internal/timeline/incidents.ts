@@ -157,13 +157,23 @@ function untoldResets({ lines, losses, powerCuts }: Facts): Cause[] {
   });
 }
 
-/** Of several nodes that fall silent together, take the quorum along and are not fenced, none is more to blame than the network. */
+/**
+ * Of several voters that fall silent together, take the quorum along and are not fenced, none is more to blame than the network.
+ * An arbitrator counts as one of them, and the loss of its vote shows a little later.
+ */
 function ownIsolation(faults: Fault[], facts: Facts): Cause | null {
   const losses = faults.flatMap(({ loss }) => loss ?? []);
-  const isThen = ({ atMs }: { atMs: number }): boolean =>
-    Math.abs(atMs - losses[0]!.atMs) < SAME_RING_MS;
-  if (losses.length < 2 || losses.some((loss) => loss.fenced || !isThen(loss))) return null;
-  const line = facts.lines.find((each) => isQuorum(each, "lost") && isThen(each));
+  const isWithin = (ms: number, { atMs }: { atMs: number }): boolean =>
+    Math.abs(atMs - losses[0]!.atMs) < ms;
+  if (losses.length === 0 || losses.some((loss) => loss.fenced || !isWithin(SAME_RING_MS, loss)))
+    return null;
+  const line = facts.lines.find(
+    (each) =>
+      isQuorum(each, "lost") &&
+      (is(each, "quorum") && each.event.hasDevice
+        ? isWithin(TOGETHER_MS, each)
+        : losses.length > 1 && isWithin(SAME_RING_MS, each)),
+  );
   return line === undefined ? null : ofLine(line, facts);
 }
 

@@ -8,15 +8,15 @@ import { WatchdogSite } from "./watchdog-site.ts";
 
 setDefaultTimeout(120_000);
 
-/** The incidents on node1, which runs `app`, and on node3. */
-function told(strike: (site: WatchdogSite) => void, lease = true): string[] {
+/** The incidents on node1, which runs `app`, and on the last node. */
+function told(strike: (site: WatchdogSite) => void, lease = true, nodes = 3): string[] {
   const site = new WatchdogSite({
     seed: 1,
-    nodes: 3,
+    nodes,
     watchdogs: "proven",
     properties: { "watchdog-lease": `${lease}` },
   });
-  const witnesses = ["node1", "node3"].map((name) => {
+  const witnesses = ["node1", `node${nodes}`].map((name) => {
     const machine = site.cluster.machine(name);
     const files = new Files(machine);
     machine.onEffect = (effect) => files.take(effect);
@@ -40,7 +40,7 @@ function told(strike: (site: WatchdogSite) => void, lease = true): string[] {
 }
 
 function restartSwitch(site: WatchdogSite): void {
-  site.strike("cut node1 | node2 | node3");
+  site.strike("isolate all");
   site.cluster.run(30_000);
 }
 
@@ -56,8 +56,8 @@ test("a node that was reset says why, and the others give the outage", () => {
   expect(other).toMatch(/^node1 stopped answering.*app was down for/);
 });
 
-test("a restart of the switch is a loss of quorum", () => {
-  expect(told(restartSwitch)[0]).toMatch(/^node1 lost quorum.*app was down for/);
+test.each([2, 3])("a restart of the switch is a loss of quorum, with %d nodes", (nodes) => {
+  expect(told(restartSwitch, true, nodes)[0]).toMatch(/^node1 lost quorum.*app was down for/);
 });
 
 test("without leases, its resets are not taken for a power cut", () => {
