@@ -112,6 +112,8 @@ function unaffected(findings: Finding[], saved: Saved, facts: Facts): Finding[] 
   ]);
   return findings.filter(({ severity, trait, nodes, resources }) => {
     if (resources.length > 0 && !resources.some((id) => ids.has(id))) return false;
+    // Its sentence and its command would name a node that has been removed.
+    if (nodes.some((node) => node in before && !(node in now))) return false;
     // What the loss of one node would do depends on all the others, and on where everything runs.
     if (trait === "one-failure") return changed.length === 0 && severity !== "critical";
     if (trait !== "incomplete") return true;

@@ -57,6 +57,13 @@ test("a change discards only what it affects", () => {
   ).toEqual(["unknown", false]);
 });
 
+test("the findings about a node end with its removal", () => {
+  const [removed, ...nodes] = CHANGED.nodes;
+  const stale = found("not-at-boot", { nodes: [removed!.name] });
+  expect(after([stale], CHANGED)[0]).toBe("warning");
+  expect(after([stale], { ...CHANGED, nodes })).toEqual(after([], { ...CHANGED, nodes }));
+});
+
 test("a node that was silent while a link was down is asked again when the link is back", () => {
   expect(after([SILENT], BEFORE)).toEqual(["warning", true]);
   expect(after([SILENT], BEFORE, { lackedLink: true })).toEqual(["ok", false]);
