@@ -6,6 +6,7 @@ import { POWER_COMMANDS } from "./power-faults.ts";
 import { DEVICE_COMMANDS } from "./qdevice/faults.ts";
 import { RING_COMMANDS } from "./ring/commands.ts";
 import { SBD_COMMANDS } from "./sbd-faults.ts";
+import { SERVICE_COMMANDS } from "./service-faults.ts";
 import { MANAGER_MODES } from "./service-manager.ts";
 import { type Command, each, machines, nothing, type Stage, setting } from "./stage.ts";
 import { WATCHDOG_COMMANDS } from "./watchdogs/commands.ts";
@@ -237,6 +238,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   ...SBD_COMMANDS,
   ...POWER_COMMANDS,
   ...WATCHDOG_COMMANDS,
+  ...SERVICE_COMMANDS,
 };
 
 export const COMMAND_NAMES: ReadonlySet<string> = new Set(Object.keys(COMMANDS));

@@ -60,6 +60,19 @@ const APP_TIMEOUTS = ["start", "stop"]
   .join("");
 const STICKY = { "resource-stickiness": "100" };
 
+const LIMITS = { "move-after-failures": "3", "failure-timeout": "10min" };
+/** As `muster example service` prints it: an address that follows its network, and a service with a health check. */
+const SITE =
+  '<group id="site"><primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">' +
+  `<instance_attributes id="ip">${nvpair("ip", "ip", "192.0.2.80")}</instance_attributes>` +
+  `${meta("address", { "follow-network": "true", ...LIMITS })}</primitive>` +
+  primitive(
+    "web",
+    monitor("web", "10s"),
+    meta("web", { "health-check": "http://localhost/", ...LIMITS }),
+  ) +
+  "</group>";
+
 export interface Configuration {
   resources: string;
   constraints: string;
@@ -99,7 +112,7 @@ export function randomConfiguration(
   const first =
     init === undefined
       ? fenceDevices(nodes, disks === undefined ? "fence_sim" : "fence_sbd")
-      : primitive(APP, monitor(APP, "10s") + APP_TIMEOUTS, meta(APP, STICKY));
+      : primitive(APP, monitor(APP, "10s") + APP_TIMEOUTS, meta(APP, STICKY)) + SITE;
   const patient: Record<string, string> = sometimes()
     ? { "migration-threshold": "2", "failure-timeout": "60s" }
     : {};

@@ -6,6 +6,7 @@ import type { SeededRandom } from "./random.ts";
 import { RING_FAULTS } from "./ring/commands.ts";
 import { SBD_FAULTS } from "./sbd-faults.ts";
 import type { Step } from "./script.ts";
+import { SERVICE_FAULTS } from "./service-faults.ts";
 import { type Drawn, type Fault, TROUBLES } from "./troubles.ts";
 import { WATCHDOG_FAULTS } from "./watchdogs/faults.ts";
 
@@ -192,7 +193,7 @@ export function drawFaults(
     disks?: boolean;
     /** Its power devices are asked about silent members: about a third of the faults concern that. */
     powerCheck?: boolean;
-    /** It fences by watchdog: about half of the faults concern that. */
+    /** It fences by watchdog: more than half of the faults concern that, or its health checks. */
     init?: boolean;
   },
 ): Step[] {
@@ -201,7 +202,10 @@ export function drawFaults(
   const ofDevice = options.qdevice === true ? Array.from({ length: 5 }, () => DEVICE_FAULTS) : [];
   const ofDisks = options.disks === true ? Array.from({ length: 6 }, () => SBD_FAULTS) : [];
   const ofPower = options.powerCheck === true ? Array.from({ length: 6 }, () => POWER_FAULTS) : [];
-  const ofInit = options.init === true ? Array.from({ length: 5 }, () => WATCHDOG_FAULTS) : [];
+  const ofInit =
+    options.init === true
+      ? Array.from({ length: 5 }, () => [...WATCHDOG_FAULTS, ...SERVICE_FAULTS])
+      : [];
   const kinds = [FAULTS, ...ofDevice, ...ofDisks, ...ofPower, ...ofInit]
     .flat()
     .filter((fault) => (packets || fault.packets !== true) && (only?.includes(fault.name) ?? true));

@@ -296,7 +296,12 @@ class Run {
       for (const bad of unnoticed(cluster)) this.#checkers.fail(bad);
       restedMs = 0;
       this.#admin.repeatRegrets();
-      for (const resource of [...RESOURCES, BLOCKING, NIGHTLY, cluster.isOfInit ? APP : "fence"]) {
+      for (const resource of [
+        ...RESOURCES,
+        BLOCKING,
+        NIGHTLY,
+        ...(cluster.isOfInit ? [APP, "address", "web"] : ["fence"]),
+      ]) {
         for (const { name } of cluster.machines) this.#admin.cleanup(resource, name);
       }
     }
