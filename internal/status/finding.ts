@@ -80,7 +80,7 @@ export function isOfCheck({ kind }: Finding): boolean {
 export function aboutOf(found: Finding): "cluster" | "fencing" | "node" | "resource" {
   const { kind, subject, nodes, resources } = found;
   if (Object.hasOwn(FINDINGS, kind)) return FINDINGS[kind as FindingKind][2];
-  if (/^(fence|sbd|pair)-/.test(kind)) return "fencing";
+  if (/^(fence|sbd|pair|watchdog)-/.test(kind)) return "fencing";
   if (resources.includes(subject)) return "resource";
   return nodes.includes(subject) ? "node" : "cluster";
 }

@@ -3,6 +3,7 @@ import { jsx } from "hono/jsx";
 import { type Facts, judge } from "../../internal/status/mod.ts";
 import { FencingView, type Frame, render } from "../../internal/web/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
+import { CASES, inspected } from "./check/cases.ts";
 
 const FRAME: Frame = {
   language: "en",
@@ -20,6 +21,16 @@ function seen(sbd: Facts["fencing"]["sbd"]) {
   const facts = madeUpFacts();
   return judge({ ...facts, fencing: { ...facts.fencing, watchdog: true, sbd } });
 }
+
+test.each(CASES.filter(([kind]) => kind.startsWith("watchdog-")))(
+  "the page lists the finding %s",
+  (kind, given) => {
+    const found = inspected(given).findings.filter((each) => each.kind === kind);
+    const page = render(FRAME, jsx(FencingView, { overview: judge(madeUpFacts(), found) }));
+    expect(page).toContain(found[0]!.text.split("'")[0]!);
+    expect(page).not.toContain("Every node can be fenced");
+  },
+);
 
 test("the page shows each SBD disk as each node sees it, and what is wrong", () => {
   const overview = seen([
