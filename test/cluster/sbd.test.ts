@@ -151,3 +151,50 @@ test(
     }),
   180_000,
 );
+
+test(
+  "with a lease, a node without quorum is well only once no process of its program is left",
+  () =>
+    withCluster({ nodes: 3, net: 162 }, async (cluster) => {
+      const pcs = (...words: string[]) =>
+        expect(cluster.exec("node1", "pcs", ...words)).toMatchObject({ code: 0 });
+      const fileOf = (node: string): string =>
+        join(cluster.root(node), "run/muster/sbd-cluster.json");
+      for (const node of ["node1", "node2", "node3"]) {
+        put(join(cluster.root(node), "dev/dog"), "");
+        put(
+          join(cluster.root(node), "etc/default/sbd"),
+          "SBD_WATCHDOG_DEV=/dev/dog\nSBD_WATCHDOG_TIMEOUT=120\n",
+        );
+        await watch(cluster.root(node));
+        cluster.sandbox("kill", node, "engine");
+        await until("the engine reports", 60_000, () => existsSync(fileOf(node)));
+        await cluster.untilOnline(3, 60_000);
+      }
+      pcs("property", "set", "stonith-watchdog-timeout=240", "watchdog-lease=true", "--force");
+      put(
+        at("program"),
+        `setsid -f sh -c 'echo $$ >${at("daemon")}; exec sleep 300'\nexec sleep 300\n`,
+      );
+      pcs(
+        "resource",
+        "create",
+        "job",
+        "ocf:muster:process",
+        `command=sh ${at("program")}`,
+        "--disabled",
+      );
+      pcs("constraint", "location", "job", "prefers", "node1");
+      pcs("resource", "enable", "job", "--wait");
+      const report = () => JSON.parse(readFileSync(fileOf("node1"), "utf8"));
+      try {
+        for (const node of ["node2", "node3"]) cluster.sandbox("kill", node);
+        await until("it finds the daemon", 90_000, () => /has left a process/.test(report().doubt));
+        expect(report().state).toBe("unwell");
+      } finally {
+        process.kill(Number(readFileSync(at("daemon"), "utf8")), "SIGKILL");
+      }
+      await until("it is well", 30_000, () => report().state === "well");
+    }),
+  300_000,
+);
