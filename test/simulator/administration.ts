@@ -93,7 +93,8 @@ const fence = fromPeer(({ cluster }, target, peer, words) => {
     const keptOut = target.sbd?.status?.phase === "starting";
     const down =
       keptOut || !target.powered || target.offMs >= sinceMs || cluster.world.undead.has(name);
-    if (!ok || down) return;
+    // With leases, a node that runs nothing may live on; watchFencings judges that.
+    if (!ok || down || cluster.isOfInit) return;
     const isLate =
       target.cleanStartMs > sinceMs &&
       cluster.sbd?.lacksDisks(name) &&

@@ -274,6 +274,12 @@ export class Checkers {
     return others.length < members;
   }
 
+  /** A new ring delivers nothing while a member waits for the vote of an arbitrator that refuses it. */
+  get #voteWaitMs(): number {
+    const { isOfInit, quorumDevices, ring } = this.#cluster;
+    return isOfInit && quorumDevices !== null ? (ring.files.plan.deviceSyncMs ?? 0) : 0;
+  }
+
   #pairs(pairs: Set<string>, now: number): void {
     for (const pair of Array.from(this.#twoDcsSinceMs.keys())) {
       if (!pairs.has(pair)) this.#twoDcsSinceMs.delete(pair);
@@ -283,7 +289,7 @@ export class Checkers {
       this.#twoDcsSinceMs.set(pair, since);
       const paused = this.#cluster.machines.some((machine) => machine.engine?.paused);
       if (paused) this.#twoDcsSinceMs.set(pair, now);
-      else if (now - since > TWO_DCS_MS) {
+      else if (now - since > TWO_DCS_MS + this.#voteWaitMs) {
         this.fail(`${pair} are both DC`);
         this.#twoDcsSinceMs.set(pair, Number.POSITIVE_INFINITY);
       }
