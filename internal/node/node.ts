@@ -6,7 +6,6 @@ import type { Effect } from "./effects.ts";
 import { expireJobs } from "./job-expiry.ts";
 import { Parts } from "./parts.ts";
 import type { NodeEffect, NodeEvent, NodeOptions } from "./types.ts";
-import { reviewMarks } from "./watchdog/disarmed.ts";
 
 /**
  * One cluster node: the pure modules put together. Events in, effects out; no clock, socket, file or
@@ -239,7 +238,7 @@ export class Node {
         this.#parts.lastVotes.tick();
         this.#parts.emptying.tick();
         this.#parts.lease.tick();
-        reviewMarks(this.#parts);
+        this.#parts.leftRunningMarks.review();
         watchdog?.due();
         return leaving.leaveIfSpared();
       case "quorum-seen":

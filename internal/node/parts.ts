@@ -31,6 +31,7 @@ import { Searches } from "./tools/searches.ts";
 import { Waiting } from "./tools/waiting.ts";
 import { Watchers } from "./tools/watchers.ts";
 import type { NodeEffect, NodeOptions } from "./types.ts";
+import { LeftRunningMarks } from "./watchdog/disarmed.ts";
 import { Emptying } from "./watchdog/emptying.ts";
 import { Watchdog, type WatchedCluster } from "./watchdog/feeder.ts";
 import { LastVotes } from "./watchdog/last-votes.ts";
@@ -70,6 +71,7 @@ export class Parts {
   readonly watchdog: Watchdog | null;
   readonly lease = new Lease(this);
   readonly emptying = new Emptying(this);
+  readonly leftRunningMarks = new LeftRunningMarks(this);
   readonly resetWaits = new ResetWaits(this);
   readonly lastVotes = new LastVotes(this);
   readonly diskTrouble = new DiskTrouble(this);

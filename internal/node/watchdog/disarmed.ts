@@ -8,6 +8,7 @@ import { historiesOf, propertiesOf } from "../../cib/mod.ts";
 import {
   type ClusterNode,
   findNodeState,
+  isLeaving,
   isZero,
   leftWithServices,
   showsRunning,
@@ -18,6 +19,8 @@ import { isInMaintenance, isManaged } from "../watched-services.ts";
 import { lastingChange, lastingValue } from "./lasting-attribute.ts";
 
 const MARK = "#left-running";
+/** An engine that has set marks has asked for its shutdown within this time, even if it has waited for its probes. */
+const ANNOUNCED_MS = 70_000;
 
 /** Whether that node's services may be running while its watchdog is off. */
 export function mayBeDisarmed(parts: Parts, name: string): boolean {
@@ -47,19 +50,45 @@ export function mayDisarm({ cib, executor, lease, membership, names }: Parts): b
   return !names.configured.some(isLost);
 }
 
-/** With each feeding. A node takes its own mark away, and the DC sees to those of the nodes that are down. */
-export function reviewMarks(parts: Parts): void {
-  const { cib, group, leadership, leaving, membership, names, options } = parts;
-  if (!group.synced || group.outbox.sending || membership.quorum?.quorate !== true) return;
-  for (const node of names.configured) {
-    const marked = isMarked(parts, node);
-    if (node.nodeId === options.nodeId) {
-      if (marked && !leaving.stopping && !mayRunUnmanaged(parts, node)) setMark(parts, node, false);
-    } else if (leadership.isDc && isDown(findNodeState(cib, node.uuid))) {
-      const isBack = group.members.some(({ nodeId }) => nodeId === node.nodeId);
-      if (!isBack && marked !== leftWithServices(cib, node.name)) setMark(parts, node, !marked);
+/** A node takes its own mark away, and the DC sees to those of the nodes that are down. */
+export class LeftRunningMarks {
+  readonly #parts: Parts;
+  /** Since then this node has been marked, although every node would hear of its stop. */
+  #needlessSinceMs: number | null = null;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** With each feeding. */
+  review(): void {
+    const parts = this.#parts;
+    const { cib, group, leadership, membership, names, options } = parts;
+    if (!group.synced || group.outbox.sending || membership.quorum?.quorate !== true) return;
+    for (const node of names.configured) {
+      if (node.nodeId === options.nodeId) this.#reviewOwn(node);
+      else if (leadership.isDc && isDown(findNodeState(cib, node.uuid)) && !isMember(parts, node)) {
+        const marked = isMarked(parts, node);
+        if (marked !== leftWithServices(cib, node.name)) setMark(parts, node, !marked);
+      }
     }
   }
+
+  #reviewOwn(node: ClusterNode): void {
+    const parts = this.#parts;
+    const { cib, leaving, names, now } = parts;
+    const mayEnd = isMarked(parts, node) && !leaving.stopping;
+    const stays = (each: ClusterNode): boolean =>
+      isMember(parts, each) && !isLeaving(findNodeState(cib, each.uuid));
+    if (mayEnd && names.configured.every(stays)) this.#needlessSinceMs ??= now.monotonicMs;
+    else this.#needlessSinceMs = null;
+    const isNeedless = now.monotonicMs - (this.#needlessSinceMs ?? Infinity) > ANNOUNCED_MS;
+    if (mayEnd && (isNeedless || !mayRunUnmanaged(parts, node))) setMark(parts, node, false);
+  }
+}
+
+function isMember({ group }: Parts, node: ClusterNode): boolean {
+  return group.members.some(({ nodeId }) => nodeId === node.nodeId);
 }
 
 function isMarked({ cib }: Parts, { nodeId }: ClusterNode): boolean {

@@ -104,15 +104,18 @@ export class Emptying {
   /** What this node knows to be running, or on its way. */
   #work(): string | null {
     const { executor } = this.#parts;
-    const recorded = (): string | undefined =>
-      executor.local
-        .history()
-        .descendants("lrm_resource")
-        .find((history) => history.get("class") !== "stonith" && showsRunning(history))?.id;
-    const running = executor.local.services[0] ?? recorded();
+    const running = executor.local.services[0] ?? this.#recordedAsRunning()[0];
     if (running !== undefined) return `${running} has not stopped`;
     const busy = executor.busy().find(bringsUp);
     return busy === undefined ? null : `an operation on ${busy.resource} is under way`;
+  }
+
+  #recordedAsRunning(): string[] {
+    return this.#parts.executor.local
+      .history()
+      .descendants("lrm_resource")
+      .filter((history) => history.get("class") !== "stonith" && showsRunning(history))
+      .map(({ id }) => id);
   }
 
   /** With each feeding. */
@@ -178,16 +181,22 @@ export class Emptying {
     return [...new Map(all.map((request) => [request.resource, request])).values()];
   }
 
+  /** The probes do not wait for the stops of other services, because both have to fit into the watchdog's timeout. */
   #probe(): void {
     const { effects, executor, now } = this.#parts;
     const round = this.#round;
-    if (round?.look == null || this.#heldSinceMs !== null || this.#work() !== null) return;
-    const busy = new Set(executor.busy().map(({ resource }) => resource));
+    // A start can bring up more than its own resource, as with a unit that wants another.
+    if (round?.look == null || this.#heldSinceMs !== null || executor.busy().some(bringsUp)) return;
+    const later = new Set([
+      ...executor.busy().map(({ resource }) => resource),
+      ...executor.local.services,
+      ...this.#recordedAsRunning(),
+    ]);
     const isDue = ({ doubt, atMs, tries }: Finding): boolean =>
       doubt !== null && tries < AGAIN.times && now.monotonicMs - atMs >= AGAIN.afterMs;
     for (const probe of this.#probes(round)) {
       const finding = round.findings.get(probe.resource);
-      if (busy.has(probe.resource) || (finding !== undefined && !isDue(finding))) continue;
+      if (later.has(probe.resource) || (finding !== undefined && !isDue(finding))) continue;
       const own = {
         userData: round.number + OWN_PROBE,
         inBackground: true,

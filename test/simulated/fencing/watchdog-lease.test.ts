@@ -167,6 +167,15 @@ test.each<[string[], string[]]>([
   },
 );
 
+test("a slow probe does not have to wait for the slow stop of another service", () => {
+  const site = siteOf();
+  site.strike("agent node1/app/stop takes=7000");
+  site.strike("agent node1/web/monitor takes=5000");
+  site.strike("isolate all");
+  site.cluster.run(32_000);
+  expect(site.resets).toEqual([]);
+});
+
 test("a node whose stop leaves a process is reset before its peers take over", () => {
   const site = siteOf();
   const { cluster } = site;
@@ -482,6 +491,20 @@ test("a confirmation ends the mark of a node that has left services running", ()
   site.strike("confirm node1");
   site.cluster.run(30_000);
   expect([site.holder, marksOn(site, "node2")]).toEqual(["node2", []]);
+});
+
+test("a mark ends when the node that set it is back, so that a power cut blocks nothing", () => {
+  const site = siteOf();
+  const { cluster } = site;
+  site.strike("meta app is-managed false");
+  cluster.run(3_000);
+  site.strike("stop-cluster node3", 5_000);
+  cluster.run(120_000);
+  site.strike("power-off all");
+  cluster.run(2_000);
+  site.strike("power-on node2 node3");
+  cluster.run(120_000);
+  expect(cluster.world.where("web")).toHaveLength(1);
 });
 
 test("an empty node that was stopped in maintenance holds up nobody after a restart of the switch", () => {
