@@ -181,7 +181,10 @@ export class Emptying {
     return [...new Map(all.map((request) => [request.resource, request])).values()];
   }
 
-  /** The probes do not wait for the stops of other services, because both have to fit into the watchdog's timeout. */
+  /**
+   * Stops and probes both have to fit into the watchdog's timeout, so an OCF agent's probe does not wait for other services' stops.
+   * A unit's probe does, because a socket or a timer can start it again until then.
+   */
   #probe(): void {
     const { effects, executor, now } = this.#parts;
     const round = this.#round;
@@ -192,9 +195,11 @@ export class Emptying {
       ...executor.local.services,
       ...this.#recordedAsRunning(),
     ]);
+    const isStopping = this.#work() !== null;
     const isDue = ({ doubt, atMs, tries }: Finding): boolean =>
       doubt !== null && tries < AGAIN.times && now.monotonicMs - atMs >= AGAIN.afterMs;
     for (const probe of this.#probes(round)) {
+      if (isStopping && probe.agent.class !== "ocf") continue;
       const finding = round.findings.get(probe.resource);
       if (later.has(probe.resource) || (finding !== undefined && !isDue(finding))) continue;
       const own = {

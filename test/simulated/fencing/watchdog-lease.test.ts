@@ -176,6 +176,27 @@ test("a slow probe does not have to wait for the slow stop of another service", 
   expect(site.resets).toEqual([]);
 });
 
+test("a unit that its socket starts again during the other stops does not stay", () => {
+  const site = siteOf();
+  const { cluster } = site;
+  site.strike(
+    'modify resources <resources><primitive id="jobs" class="systemd" type="jobs"/></resources>',
+  );
+  cluster.run(10_000);
+  const node = cluster.world.where("jobs")[0]!;
+  site.strike(
+    `modify constraints <constraints><rsc_location id="l" rsc="app" node="${node}" score="INFINITY"/></constraints>`,
+  );
+  cluster.run(10_000);
+  site.strike(`agent ${node}/app/stop takes=5000`);
+  site.strike("isolate all");
+  secondsUntil(site, () => cluster.world.where("jobs").length === 0);
+  cluster.run(2_000);
+  cluster.world.arrive(node, "jobs", cluster.queue.nowMs);
+  cluster.run(20_000);
+  expect(cluster.world.where("jobs")).toEqual([]);
+});
+
 test("a node whose stop leaves a process is reset before its peers take over", () => {
   const site = siteOf();
   const { cluster } = site;
