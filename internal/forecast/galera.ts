@@ -21,7 +21,7 @@ export function forcedBootstrap(
   const node = reported.sort((a, b) => b.commit - a.commit)[0]?.name;
   if (node === undefined) return undefined;
   const commands = [
-    shell`pcs node standby ${missing}`,
+    ...(missing.length === 0 ? [] : [shell`pcs node standby ${missing}`]),
     shell`crm_attribute -N ${node} -l reboot -n ${`${id}-bootstrap`} -v true`,
     shell`crm_attribute -N ${node} -p ${id} -v 100`,
   ];

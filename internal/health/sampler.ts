@@ -5,7 +5,7 @@ import { printReport, type Report } from "./report.ts";
 
 /** Time is counted in ticks, so a pause of this machine is not blamed on the service. */
 export const TICK_MS = 500;
-/** A long interval does not hold for a failing check, since a restart must not rest on an old miss. */
+/** A long interval does not hold for a failing check, since a restart must not rest on an old miss. A followed check restarts nothing. */
 const FAILING_TICKS = 2;
 const NETWORK_TIMEOUT_MS = 1_500;
 /** How long it usually takes to notice that a network is lost, although the carrier is still there. */
@@ -49,7 +49,7 @@ interface Open {
 export class Sampler {
   readonly #attempt: Attempt;
   readonly #tell: (report: Report) => void;
-  readonly #ticks: { interval: number; retry: number; timeout: number; patience: number };
+  readonly #ticks: Record<"interval" | "retry" | "whileFailing" | "timeout" | "patience", number>;
   /** Requests overlap, so that one that is stuck does not decide alone. */
   readonly #mostOpen: number;
   /** The oldest first. */
@@ -67,7 +67,10 @@ export class Sampler {
     const timeout = ticks(check?.timeoutMs ?? NETWORK_TIMEOUT_MS);
     const retry = Math.ceil(Math.min(interval / 2, timeout / 5));
     const patience = check ? ticks(longestWaitMs(check)) : 0;
-    this.#ticks = { interval, retry, timeout, patience };
+    const whileFailing = check?.isFollowed
+      ? interval
+      : Math.max(retry, Math.min(interval, FAILING_TICKS));
+    this.#ticks = { interval, retry, whileFailing, timeout, patience };
     this.#attempt = attempt;
     this.#tell = tell;
     this.#mostOpen = check?.target.type === "program" ? 2 : 4;
@@ -76,7 +79,7 @@ export class Sampler {
 
   /** A service is asked more often while its state is open. */
   tick(): void {
-    const { interval, retry, timeout, patience } = this.#ticks;
+    const { interval, retry, whileFailing, timeout, patience } = this.#ticks;
     this.#tick += 1;
     for (const open of this.#open) {
       const age = this.#tick - open.tick;
@@ -89,7 +92,6 @@ export class Sampler {
       if (open !== oldest || !isCurrent || age >= patience) this.#drop(open);
     }
     const isUndecided = this.#askedAt !== null && this.#tick - this.#askedAt < timeout;
-    const whileFailing = Math.max(retry, Math.min(interval, FAILING_TICKS));
     const pause = isUndecided ? retry : this.#askedAt === null ? interval : whileFailing;
     if (this.#tick % pause === 0) this.#ask();
     this.#judgeWait();

@@ -130,7 +130,8 @@ function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
 function toBootstrap(subject: string, { hindrance }: Replica, all: Facts["nodes"]): Finding[] {
   const nodes = hindrance?.needed ?? [];
   const there = all.filter(({ state }) => state === "online" || state === "joining");
-  const forced = forcedBootstrap(subject, there, nodes);
+  const mayReturn = nodes.filter((node) => all.some(({ name }) => name === node));
+  const forced = forcedBootstrap(subject, there, mayReturn);
   if (!forced || nodes.length === 0 || there.some(({ name }) => nodes.includes(name))) return [];
   const values = { ...forced, subject, nodes: nameList(nodes) };
   const words = worded(say("bootstrap-waits.text", values), say("bootstrap-waits.next", values));

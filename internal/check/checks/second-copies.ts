@@ -96,11 +96,9 @@ function remedy({ unit, service }: Use, starters: Starter[]): Partial<Found> {
   if (!isRunAsUnit(service) && starters.every(({ by }) => by === "Wants" || by === "Triggers"))
     return { fix: shell`systemctl mask ${unit}` };
   const { unit: starter, by } = starters[0]!;
-  if (by === "Triggers") {
-    // The stop of a socket would take along a running service that requires it.
-    const stop = `${shell`systemctl -q is-active ${unit}`} || ${shell`systemctl stop ${starter}`}`;
-    return { fix: `${shell`systemctl disable ${starter}`}; ${stop}` };
-  }
+  // Without this mode, the stop of a socket would take along a running service that requires it.
+  if (by === "Triggers")
+    return { fix: shell`systemctl disable --now --job-mode=ignore-dependencies ${starter}` };
   return {
     next: say("started-by-unit.edit", { unit, starter, setting: by }),
     fix: shell`systemctl edit --full ${starter}`,

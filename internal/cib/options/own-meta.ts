@@ -20,13 +20,13 @@ export const OWN_META = [
     name: "health-check-interval",
     type: "duration",
     default: "1s",
-    short: "The time between two checks",
+    short: "The time between two checks; a failing health-check is repeated every second",
   },
   {
     name: "health-check-restart",
     type: "duration-or-never",
     short:
-      "Restart a service whose check has failed for this long, or never; by default, after a minute without any answer",
+      "Restart a service whose check has failed for this long, or never; by default, after 65 s without any answer",
   },
   {
     name: "health-check-status",

@@ -169,7 +169,7 @@ async function onlyTheClusterStarts({ nodes }: Cluster): Promise<void> {
   on("node1", "pcs resource enable store --wait=90");
   const status = on("node1", "muster status; muster check").out;
   ensure(status.includes("because of ConditionPathExists=!/run/closed"), status);
-  ensure(status.includes("systemctl disable shop.socket"), status);
+  ensure(/systemctl disable --now \S+ shop\.socket/.test(status), status);
 }
 
 export const systemdChecks: Check[] = [

@@ -85,9 +85,7 @@ test.each<[string, string, Record<string, string>, string[]]>([
       "docker.socket": "Triggers=docker.service",
       "docker.service": "Requires=docker.socket",
     },
-    [
-      "started-by-unit: systemctl disable docker.socket; systemctl -q is-active docker.service || systemctl stop docker.socket",
-    ],
+    ["started-by-unit: systemctl disable --now --job-mode=ignore-dependencies docker.socket"],
   ],
   [
     "only the service itself starts its socket",

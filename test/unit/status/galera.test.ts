@@ -67,6 +67,14 @@ test.each([
   expect(found[0]!.fix).toBe("");
 });
 
+test("a member that is no node of the cluster any more is not put in standby", () => {
+  const all: [string, string] = [STARTED, told];
+  const address = "wsrep_cluster_address=gcomm://node1,node2,node3,gone";
+  const [found] = findingsOf(cluster([all, all, all], address));
+  expect(found!.text).toContain("waits for gone");
+  expect(found!.next).toContain("'crm_attribute -N node1 -l reboot");
+});
+
 test("no node is named if the last one to stop is there, or while one that is online has yet to report", () => {
   const stoppedLast = cluster([[STARTED, `${told} db-safe-to-bootstrap=1`], [STARTED, told], null]);
   const starting = cluster([[STARTED, told], [""], null]);
