@@ -36,23 +36,6 @@ async function loseController(verb: "kill" | "cut", { fenced }: Cluster): Promis
 }
 
 const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
-  "power-loss": (cluster) => loseController("kill", cluster),
-  cut: (cluster) => loseController("cut", cluster),
-  async rolling() {
-    // A container that reboots only ends, so this stands in for the firmware.
-    const firmware = setInterval(() => {
-      for (const node of NODES.filter((each) => !lab("leader", each).ok))
-        for (const verb of ["kill", "boot"]) lab(verb, node);
-    }, 3000);
-    let said = (await labAsync("exec", "node1", "muster rolling reboot --yes")).out;
-    // The command ends when its own node reboots.
-    for (let tries = 0; tries < 100 && !/has (finished|stopped)/.test(said); tries++) {
-      await Bun.sleep(3000);
-      said = (await labAsync("exec", "node1", "muster rolling status")).out;
-    }
-    clearInterval(firmware);
-    ensure(/has finished/.test(said), said);
-  },
   async "database-killed"() {
     signal(writer(), "KILL", "/run/mysqld/mysqld.pid");
     await noticed("galera");
@@ -76,6 +59,23 @@ const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
   async "cinder-volume-hangs"() {
     must(holder("cinder-volume"), "systemctl kill -s STOP cinder-volume");
     await noticed("cinder-volume");
+  },
+  "power-loss": (cluster) => loseController("kill", cluster),
+  cut: (cluster) => loseController("cut", cluster),
+  async rolling() {
+    // A container that reboots only ends, so this stands in for the firmware.
+    const firmware = setInterval(() => {
+      for (const node of NODES.filter((each) => !lab("leader", each).ok))
+        for (const verb of ["kill", "boot"]) lab(verb, node);
+    }, 3000);
+    let said = (await labAsync("exec", "node1", "muster rolling reboot --yes")).out;
+    // The command ends when its own node reboots.
+    for (let tries = 0; tries < 100 && !/has (finished|stopped)/.test(said); tries++) {
+      await Bun.sleep(3000);
+      said = (await labAsync("exec", "node1", "muster rolling status")).out;
+    }
+    clearInterval(firmware);
+    ensure(/has finished/.test(said), said);
   },
   async "power-cut"() {
     await each("kill", NODES);
