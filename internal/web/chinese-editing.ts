@@ -111,9 +111,10 @@ export const CHINESE_EDITING = {
   "The monitor runs at once when a process of the service ends": "服务的进程结束时立即运行监控",
   "This fence device is asked whether a silent node has power":
     "向此隔离设备询问无响应的节点是否通电",
-  "The time between two checks": "两次检查之间的间隔",
-  "Restart a service whose check has failed for this long, or never; by default, after a minute without any answer":
-    "检查持续失败这么长时间后重启服务，never 表示从不重启；默认在一分钟没有任何应答后重启",
+  "The time between two checks; a failing health-check is repeated every second":
+    "两次检查之间的间隔；未通过的 health-check 每秒重复一次",
+  "Restart a service whose check has failed for this long, or never; by default, after 65 s without any answer":
+    "检查持续失败这么长时间后重启服务，never 表示从不重启；默认在 65 秒没有任何应答后重启",
   "HTTP statuses that pass besides those below 400, such as 401,403":
     "除 400 以下之外也算通过的 HTTP 状态码，例如 401,403",
   "The Host header of the check's requests, in place of the host in its URL":
