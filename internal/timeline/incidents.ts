@@ -24,8 +24,8 @@ import { durationText } from "./words.ts";
 const MOST_ITEMS = 20;
 /** Nodes that are lost within this time probably have one cause. */
 const TOGETHER_MS = 10_000;
-/** The next fault of an incident comes within this time. It covers the restart of a service that has hung for a minute. */
-const SERIES_MS = RELAPSE_MS + 15_000;
+/** By default, a hung service is restarted within this time after its check began to fail. */
+const RESTART_MS = RELAPSE_MS + 15_000;
 /** Nodes that one change of the ring has dropped are recorded within this time. */
 const SAME_RING_MS = 1_000;
 
@@ -43,7 +43,7 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
     .sort((a, b) => a.knownMs - b.knownMs);
   const series: Fault[][] = [];
   for (const fault of faults) {
-    const recent = series.filter((earlier) => fault.knownMs - earlier.at(-1)!.knownMs < SERIES_MS);
+    const recent = series.filter((earlier) => fault.knownMs < openUntilMs(earlier.at(-1)!));
     const askers = recent.filter((earlier) => isFencedFor(earlier, fault));
     const related = askers.pop() ?? recent.findLast((earlier) => continues(earlier, fault, facts));
     if (related === undefined) series.push([fault]);
@@ -52,6 +52,11 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
     for (const other of askers) other.push({ ...fault, absences: [] });
   }
   return series.map((each) => incidentOf(each, facts));
+}
+
+/** Until then, another fault can join the incident that ends with this one. */
+function openUntilMs({ knownMs, message }: Fault): number {
+  return knownMs + (message.code === "service-check-failed" ? RESTART_MS : RELAPSE_MS);
 }
 
 /** Whether the fault is a fencing that a failed stop of this incident has led to, or the loss of the node through it. */
