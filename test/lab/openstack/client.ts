@@ -85,11 +85,11 @@ export const saidWell = (fromS: number): number[] =>
     .map(([asked]) => Number(asked))
     .filter((asked) => asked > fromS);
 
-export function ensureTrueVerdicts(kinds: string[], fromS: number): void {
+export function ensureTrueVerdicts(kinds: string[], fromS: number, noticeS = NOTICE_S): void {
   const well = saidWell(fromS);
   for (const kind of kinds)
     for (const [began, ended] of outages(kind, fromS)) {
-      const late = well.find((asked) => asked > began + NOTICE_S && asked < ended);
+      const late = well.find((asked) => asked > began + noticeS && asked < ended);
       const after = (late ?? began) - began;
       ensure(late === undefined, `all was "well" after ${after.toFixed(0)} s without a ${kind}`);
     }

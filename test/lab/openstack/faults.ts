@@ -6,6 +6,9 @@ import { ensureTrueVerdicts, nowS, outageText, served } from "./client.ts";
 import { beginWell, each, LIMIT_S, NODES, nodesWith, noticed } from "./machines.ts";
 import { ensureNoLoss, KINDS, whole } from "./site.ts";
 
+/** A hung cinder-volume shows only by its missing reports. The check allows them 20 s, runs every 5 s and fails after 10 s more. */
+const REPORTS_MISSED_S = 40;
+
 const holder = (resource: string): string => holderOf(resource, "node1")!;
 
 /** The one to which haproxy sends the services. */
@@ -107,7 +110,7 @@ export const CHECKS: Check[] = Object.entries(FAULTS).map(([name, cause]) => ({
     await cause(cluster);
     await whole();
     const lost = ensureNoLoss();
-    ensureTrueVerdicts(KINDS, fromS);
+    ensureTrueVerdicts(KINDS, fromS, name === "cinder-volume-hangs" ? REPORTS_MISSED_S : undefined);
     const needless = cluster.fenced().length - (/power-loss|^cut|missing/.test(name) ? 1 : 0);
     ensure(needless <= 0, `fenced: ${cluster.fenced().join(", ")}`);
     const wholeS = (nowS() - fromS).toFixed(0);
