@@ -40,7 +40,6 @@ const COMMANDS: OptionSpec[] = [
     long: "empty",
     short: "a",
     value: "optional",
-    neverJoined: true,
     help: "Print an empty CIB",
     group: "Commands",
   },

@@ -8,8 +8,6 @@ export interface OptionSpec {
   value?: "text" | "integer" | "optional";
   /** An optional value is taken from the next word only when that is a number. */
   numeric?: boolean;
-  /** Letters after the short name are further options, and not the optional value as in `-m3`. */
-  neverJoined?: boolean;
   /** What the value is called in the help. */
   valueName?: string;
   /** One line for the help; an option without one is not listed. */
@@ -194,7 +192,9 @@ function takeShort(
     const spec = shorts.get(letters[k]!);
     if (spec === undefined) return `Unknown option ${written}`;
     const last = k === letters.length - 1;
-    if (spec.value === undefined || (spec.neverJoined === true && !last)) {
+    // `-m3` has an optional value, and `-Nq` is two options.
+    const isFollowedByOption = spec.value === "optional" && shorts.has(letters[k + 1] ?? "");
+    if (spec.value === undefined || isFollowedByOption) {
       parsed.given.push({ name: spec.long, value: null, written });
       continue;
     }
