@@ -41,8 +41,11 @@ test.skipIf(Bun.which("perl") === null)(
           .matchAll(/^<(\d+)>([\w-]+)/gm)
           .map(([, code, name]) => [name, Number(code) >> 3]),
       );
-    await until("lines of all three", () => Object.keys(facilities()).length === 3, LIMIT_S);
-    expect(facilities()).toEqual({ corosync: 20, "muster-engine": 21, pcsd: 3 });
+    // The engine writes Pacemaker's lines under the name of the daemon that has them there.
+    const expected = { corosync: 20, "muster-engine": 21, "pacemaker-controld": 21, pcsd: 3 };
+    const haveWritten = (): boolean => Object.keys(expected).every((name) => name in facilities());
+    await until("lines of all of them", haveWritten, LIMIT_S);
+    expect(facilities()).toMatchObject(expected);
   },
   600_000,
 );
