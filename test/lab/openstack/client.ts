@@ -89,7 +89,9 @@ export function ensureTrueVerdicts(kinds: string[], fromS: number, noticeS = NOT
   const well = saidWell(fromS);
   for (const kind of kinds)
     for (const [began, ended] of outages(kind, fromS)) {
-      const late = well.find((asked) => asked > began + noticeS && asked < ended);
+      // The service may have returned in the pause after the last write that failed.
+      const failedS = writes(kind).findLast(({ ok, beganS }) => !ok && beganS < ended)!.endedS;
+      const late = well.find((asked) => asked > began + noticeS && asked < failedS);
       const after = (late ?? began) - began;
       ensure(late === undefined, `all was "well" after ${after.toFixed(0)} s without a ${kind}`);
     }
