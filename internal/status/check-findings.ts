@@ -29,12 +29,12 @@ export function failsItsChecks(resource: Checked): boolean {
 }
 
 /** Where a service is known not to answer, a failure of the check that an address follows is no news. */
-export function nodesOutOfService({ nodes, resources }: Facts): string[] {
+function nodesOutOfService({ nodes, resources }: Facts): string[] {
   const inStandby = nodes.filter(({ standby }) => standby).map(({ name }) => name);
   return [...inStandby, ...resources.flatMap(rejoiningNodes)];
 }
 
-export function* ofChecks(resource: ResourceState, excused: string[] = []): Generator<Finding> {
+export function* ofChecks(resource: ResourceState, facts?: Facts): Generator<Finding> {
   const { id, checks = [], instances, managed, disabled } = resource;
   if (disabled || checks.length === 0) return;
   const where = (kind: CheckKind, state: CheckReport["state"]): CheckReport[] =>
@@ -47,7 +47,7 @@ export function* ofChecks(resource: ResourceState, excused: string[] = []): Gene
   );
   const isIdle = ({ node }: CheckReport): boolean => !instances.some((each) => each.node === node);
   const failing = where("service", "failing").filter(
-    (each) => !(isIdle(each) && excused.includes(each.node)),
+    (each) => !(isIdle(each) && facts && nodesOutOfService(facts).includes(each.node)),
   );
   const hasLeader = checks.some(({ check, state }) => check === "service" && state !== "failing");
   // An address may follow the leader, and then the other nodes are right to say no.

@@ -1,6 +1,6 @@
 import { md5 } from "../base/mod.ts";
 import { nameList, say } from "../messages/mod.ts";
-import { failsItsChecks, nodesOutOfService, ofChecks } from "./check-findings.ts";
+import { failsItsChecks, ofChecks } from "./check-findings.ts";
 import { finding } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 import { rejoiningNodes } from "./replication.ts";
@@ -60,7 +60,7 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
         task: failure.action,
         reason: failure.reason || failure.result,
       });
-  yield* ofChecks(resource, nodesOutOfService(facts));
+  yield* ofChecks(resource, facts);
   const isTold = kind === "under-way" && failsItsChecks(resource);
   if (kind !== null && !isTold && !(kind === "not-running" && facts.stopAll))
     yield {
