@@ -23,6 +23,8 @@ export class CrmshHistory {
   readonly #send: Send;
   /** The last transition, if its input has a copy for crmsh. */
   #current: { run: number; copy: string } | null = null;
+  /** It has begun actions, and its end has not been told. */
+  #isOpen = false;
 
   constructor(send: Send) {
     this.#send = send;
@@ -39,6 +41,8 @@ export class CrmshHistory {
 
   /** `copy` is the path of the input as bzip2; null turns the lines off until the next transition. */
   calculated(run: number, copy: string | null, hasActions: boolean): void {
+    // crmsh takes it for granted that transitions do not overlap.
+    if (this.#isOpen) this.#ended(0, 0, "Stopped");
     this.#current = copy === null ? null : { run, copy };
     if (copy === null) return;
     this.#send("pacemaker-schedulerd", `Calculated transition ${run}, saving inputs in ${copy}`);
@@ -57,11 +61,13 @@ export class CrmshHistory {
   }
 
   #passOn(event: ClusterEvent): void {
-    if (event.kind === "action-initiated")
+    if (event.kind === "action-initiated") {
+      this.#isOpen ||= event.run === this.#current?.run;
       this.#send(
         "pacemaker-controld",
         `Initiating ${event.task} operation ${event.key} on ${event.node}`,
       );
+    }
     if (event.kind === "transition-ended" && event.run === this.#current?.run)
       this.#ended(
         event.done,
@@ -71,6 +77,7 @@ export class CrmshHistory {
   }
 
   #ended(complete: number, incomplete: number, outcome: string): void {
+    this.#isOpen = false;
     if (this.#current === null) return;
     const { run, copy } = this.#current;
     const details = `Complete=${complete}, Incomplete=${incomplete}, Source=${copy}`;

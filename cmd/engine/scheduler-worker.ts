@@ -44,7 +44,7 @@ function decide({ cib: text, time, lookOn }: ScheduleJob): ScheduleDone {
       return { graph: null, error: null, look: lookOf(upgraded.value, lookOn, options) };
     const decoder = new TextDecoder();
     let graph = "";
-    const result = schedule(upgraded.value, options);
+    const result = schedule(upgraded.value, { ...options, namesTiedSets: true });
     for (const piece of result.graphText(false)) graph += decoder.decode(piece, { stream: true });
     const twice = doubleRuns(result.working)
       .slice(0, MOST_ALARMS)

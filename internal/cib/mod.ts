@@ -34,6 +34,7 @@ export * from "./mistakes/mod.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";
 export {
+  ANNOUNCES,
   activeBeforeHistoryLoss,
   callIdOf,
   DISCARDED_ATTRIBUTE,
@@ -48,9 +49,11 @@ export {
   MAY_RUN,
   markFollowed,
   OWN_PROBE,
+  RECOVERED_FROM,
   statesOf,
   stepDownOf,
   transientPairsOf,
+  UNANNOUNCED,
   UNDEMOTED,
   UNPROBED,
   WAS_PROMOTED,

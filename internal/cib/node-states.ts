@@ -84,6 +84,14 @@ export function wasPromoted(op: Element | undefined): boolean {
   return op?.get(WAS_PROMOTED) === "true";
 }
 
+/** On the last operation: the call id of a failure after which the resource has been started or promoted again. */
+export const RECOVERED_FROM = "recovered-from";
+
+/** On a `node_state` of the scheduler's input: the instances whose end by a fencing has yet to be announced. */
+export const UNANNOUNCED = { stop: "unannounced_stops", demote: "unannounced_demotions" } as const;
+/** The meta attribute of the action with which that announcement is complete. It lists `NODE/RESOURCE`. */
+export const ANNOUNCES = "announces";
+
 /** A recurring operation that has yet to give its first result. */
 export function isUnbegun(op: Element): boolean {
   return isPending(op) && Number(op.get("interval")) > 0;

@@ -1,9 +1,17 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
-import { BOOTSTRAP_SET, hasSchemaBefore, isNewerFeatureSet, usualNvpairs } from "../cib/mod.ts";
+import {
+  BOOTSTRAP_SET,
+  hasSchemaBefore,
+  isNewerFeatureSet,
+  statesOf,
+  UNANNOUNCED,
+  usualNvpairs,
+} from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, DcOptions } from "./dc-types.ts";
 import { withoutLostServices } from "./emptying.ts";
 import type { NodeName } from "./node-state.ts";
+import type { LostInstance } from "./unannounced.ts";
 
 /** What a new DC writes into the CIB about itself and the cluster: only what differs. */
 export function bootstrapChanges(
@@ -59,12 +67,14 @@ export function schedulerInput(
     quorumLost,
     stopsAll,
     pendingMs,
+    unannounced = [],
   }: {
     feedsWatchdog: boolean;
     quorumLost: boolean;
     stopsAll?: boolean;
     /** Stands in for `node-pending-timeout`. */
     pendingMs?: number | undefined;
+    unannounced?: LostInstance[];
   },
 ): Element {
   // A pushed configuration may not say so, and where there are no devices nobody would be fenced.
@@ -73,11 +83,26 @@ export function schedulerInput(
     pendingMs === undefined
       ? watched
       : withProperty(watched, "node-pending-timeout", `${pendingMs}ms`);
+  const marked = withUnannounced(limited, unannounced);
   const input = stopsAll
-    ? withProperty(withoutLostServices(limited), "no-quorum-policy", "stop")
-    : limited;
+    ? withProperty(withoutLostServices(marked), "no-quorum-policy", "stop")
+    : marked;
   // The record of the lost quorum may still be on its way into the CIB.
   return quorumLost ? input.clone().set("no-quorum-panic", "1").set("have-quorum", "0") : input;
+}
+
+function withUnannounced(cib: Element, instances: LostInstance[]): Element {
+  if (instances.length === 0) return cib;
+  const copy = cib.clone();
+  for (const [node, lost] of Map.groupBy(instances, ({ node }) => node)) {
+    const ids = (list: LostInstance[]): string => list.map(({ resource }) => resource).join(" ");
+    const promoted = lost.filter(({ isPromoted }) => isPromoted);
+    for (const state of statesOf(copy, node)) {
+      state.set(UNANNOUNCED.stop, ids(lost));
+      if (promoted.length > 0) state.set(UNANNOUNCED.demote, ids(promoted));
+    }
+  }
+  return copy;
 }
 
 function withProperty(cib: Element, name: string, value: string): Element {

@@ -19,6 +19,7 @@ import {
 import { resultLine } from "./result-line.ts";
 import type { Transition } from "./transition.ts";
 import { formatTransitionKey, parseTransitionKey } from "./transition-key.ts";
+import type { Transitions } from "./transitions.ts";
 
 /** After a failed attempt: a device may only have been busy at first, later it is left more time. */
 const FENCE_RETRY_MS = 1_000;
@@ -57,7 +58,12 @@ export class ActionRunner {
 
   /** A fencing request for this node is on its way. */
   isFencing(target: string): boolean {
-    return [...this.#fencing.values()].some((entry) => entry.target === target);
+    return this.transitionFencing(target) !== undefined;
+  }
+
+  /** The number of the transition that waits for this node's fencing. */
+  transitionFencing(target: string): number | undefined {
+    return this.#fencing.values().find((entry) => entry.target === target)?.transition;
   }
 
   start(action: GraphAction, transition: Transition, view: DcView): void {
@@ -142,19 +148,19 @@ export class ActionRunner {
   }
 
   /** Nothing that was asked of this node will be answered. */
-  onNodeLost(node: string, transition: Transition | null): void {
-    for (const action of transition?.pending ?? []) {
+  onNodeLost(node: string, transition: Transition): void {
+    for (const action of transition.pending) {
       if (action.operation === "stonith" || (action.router ?? action.node) !== node) continue;
-      this.#emit({ type: "clear-timer", id: actionTimer(transition!.id, action.id) });
-      transition!.end(action.id, false);
+      this.#emit({ type: "clear-timer", id: actionTimer(transition.id, action.id) });
+      transition.end(action.id, false);
     }
   }
 
   /** True when the action was still awaited; then it counts as failed. */
-  onTimeout(id: string, transition: Transition | null, view: DcView): boolean {
+  onTimeout(id: string, transition: Transition, view: DcView): boolean {
     const [, run, number] = id.split(":");
-    const action = transition?.action(Number(number)) ?? null;
-    if (transition === null || transition.id !== Number(run) || action === null) return false;
+    const action = transition.action(Number(number));
+    if (transition.id !== Number(run) || action === null) return false;
     if (!transition.isPending(action.id)) return false;
     this.#log("error", `${action.node} did not send the result of ${action.operationKey} in time`);
     transition.end(action.id, false);
@@ -164,13 +170,14 @@ export class ActionRunner {
 
   onFenceReply(
     reply: { requestId: string; ok: boolean; reason: string },
-    transition: Transition | null,
+    transitions: Transitions,
     view: DcView,
   ): { target: string; retryMs: number; givenUp: boolean } | null {
     const entry = this.#fencing.get(reply.requestId);
     if (entry === undefined) return null;
     this.#fencing.delete(reply.requestId);
     const { target } = entry;
+    const transition = transitions.of(entry.transition);
     if (transition?.id === entry.transition) transition.end(entry.action.id, reply.ok);
     if (reply.ok) {
       this.#fenceFailures.delete(target);
@@ -336,6 +343,7 @@ export class ActionRunner {
         task: action.operation,
         key: action.operationKey,
         node,
+        run: transition.id,
       }),
     );
     this.#emit({ type: "execute", node, action, transitionKey });

@@ -2,7 +2,8 @@ import type { TimedCib } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { GraphAction } from "./graph.ts";
 import type { NodeName } from "./node-state.ts";
-import type { JobLimit } from "./ready-queue.ts";
+import type { JobLimit } from "./slots.ts";
+import type { LostInstance } from "./unannounced.ts";
 
 /** A change of the CIB as the controller asks for it; several are applied as one. */
 export interface CibChange {
@@ -92,7 +93,7 @@ export type DcEffect =
   | { type: "change"; reason: ChangeReason; changes: CibChange[] }
   /** Answer with `scheduled` of the same run. */
   /** `quorumLost`: this engine has had quorum, and has none now. */
-  | { type: "schedule"; run: number; quorumLost: boolean }
+  | { type: "schedule"; run: number; quorumLost: boolean; unannounced: LostInstance[] }
   /** For the executor of `node`; the key comes back with the result. */
   | { type: "execute"; node: string; action: GraphAction; transitionKey: string }
   | {
@@ -137,6 +138,8 @@ export interface DcOptions {
   /** An engine before this one ended without having stopped everything. */
   lastEngineLeftServices: boolean;
   jobLimit: JobLimit;
+  /** The same without regard to the load. */
+  fullJobLimit?: JobLimit;
 }
 
 /** What the DC reads with each step. */

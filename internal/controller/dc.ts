@@ -22,7 +22,9 @@ import { LOSS_MS, Roster } from "./roster.ts";
 import { endsLock } from "./shutdown-lock.ts";
 import { barredChanges } from "./split.ts";
 import { SuppressedActions } from "./suppressed.ts";
-import { Transition } from "./transition.ts";
+import type { Transition } from "./transition.ts";
+import { type LiveTransition, TICK_TIMER, Transitions } from "./transitions.ts";
+import { Unannounced } from "./unannounced.ts";
 import { type Wait, Waits } from "./waits.ts";
 
 /** How long members may take to join before the DC goes on without them, unless configured. */
@@ -81,10 +83,10 @@ export class DesignatedController {
   #stalls = 0;
   /** Something changed since the last run was asked for. */
   #wanted = false;
-  #transition: Transition | null = null;
+  readonly #transitions: Transitions;
+  readonly #unannounced = new Unannounced();
   /** When time alone changes what the scheduler decides, seconds since 1970. */
   #recheckBy: number | null = null;
-  #suppressed: SuppressedActions | null = null;
   readonly #targets = new MigrationTargets();
   /** The transition has let this node go, which stays until the rest of it is done. */
   #leaving = false;
@@ -102,12 +104,13 @@ export class DesignatedController {
       else this.#out.push(effect);
     };
     this.#actions = new ActionRunner(options, isMember, emit);
+    this.#transitions = new Transitions(options, emit);
     this.#waits = new Waits(emit);
     this.#roster = new Roster(options, this.#waits, {
       emit,
       isFencing: (node) => this.#actions.isFencing(node),
       reconsider: (abortFor) => {
-        if (abortFor !== null) this.#abort(abortFor);
+        if (abortFor !== null) this.#transitions.abort(abortFor);
         this.#wanted = true;
       },
     });
@@ -165,13 +168,11 @@ export class DesignatedController {
         this.#onResult(event.result, view);
         return;
       case "acknowledged":
-        this.#actions.onAcknowledged(event.transitionKey, event.ok, this.#transition);
-        if (!event.ok) this.#recheckBy = Math.floor(view.nowMs / 1000) + REFUSED_RETRY_S;
-        this.#onDeviceAnswer(event.transitionKey, view);
-        this.#pump(view);
+        this.#onAcknowledged(event, view);
         return;
       case "queued":
-        for (const key of event.transitionKeys) this.#actions.onQueued(key, this.#transition);
+        for (const key of event.transitionKeys)
+          this.#actions.onQueued(key, this.#transitions.of(key));
         return;
       case "overwritten":
         this.#onOverwritten(event.nodes, view);
@@ -198,7 +199,7 @@ export class DesignatedController {
     this.#log("notice", `State transition: ${this.#options.nodeName} is the Designated Controller`);
     this.#roster.members = event.members;
     this.#roster.ring = new Set(event.ring);
-    this.#transition = null;
+    this.#transitions.forget();
     this.#runPending = false;
     this.#waits.releaseAll();
     if (event.fresh) this.#roster.waitForStartUp(event.uptimeMs, view);
@@ -213,7 +214,8 @@ export class DesignatedController {
 
   #onDeposed(): void {
     this.#state = "S_NOT_DC";
-    this.#transition = null;
+    this.#transitions.forget();
+    this.#unannounced.forget();
     this.#runPending = false;
     this.#waits.releaseAll();
     this.#actions.reset();
@@ -232,7 +234,8 @@ export class DesignatedController {
     this.#bootstrap(view, joining);
     this.#roster.markAbsent(view);
     this.#joined.clear();
-    this.#transition?.abort(INFINITY_SCORE, "node join");
+    for (const { transition } of this.#transitions.live)
+      transition.abort(INFINITY_SCORE, "node join");
     this.#wanted = true;
     this.#roster.welcomeMembers();
     this.#waits.add("integration", integrationMs(view));
@@ -301,7 +304,8 @@ export class DesignatedController {
     this.#targets.note(view.cib);
     this.#isFailingOver = true;
     this.#deviceWork.forget(event.node.name);
-    this.#actions.onNodeLost(event.node.name, this.#transition);
+    for (const { transition } of this.#transitions.live)
+      this.#actions.onNodeLost(event.node.name, transition);
     this.#roster.left(event.node, event.nodeDown, view);
     this.#endIntegration();
     this.#pump(view);
@@ -315,7 +319,7 @@ export class DesignatedController {
     if (had === event.quorate) return;
     // A graph that is being calculated still counts on quorum.
     if (had && this.#runPending) this.#wanted = true;
-    this.#abort(event.quorate ? "quorum acquired" : "quorum lost");
+    this.#transitions.abort(event.quorate ? "quorum acquired" : "quorum lost");
     this.#pump(view);
   }
 
@@ -342,27 +346,19 @@ export class DesignatedController {
     this.#waits.add("dc-version", DC_VERSION_MS);
   }
 
-  /** What is under way ends early. */
-  #abort(reason: string): void {
-    if (this.#transition === null) return;
-    if (!this.#transition.aborted) {
-      this.#log("info", `Transition ${this.#transition.id} aborted: ${reason}`);
-    }
-    this.#transition.abort(INFINITY_SCORE, reason);
-  }
-
   /** Something changed: what is under way ends early, and the scheduler runs again. */
   #evaluate(reason: string, view: DcView): void {
     this.#wanted = true;
-    this.#abort(reason);
-    if (this.#transition !== null) this.#pump(view);
+    this.#transitions.abort(reason);
+    if (this.#transitions.any) this.#pump(view);
     else this.#startRun(view);
   }
 
   #startRun(view: DcView, delayed = false): void {
-    if (!this.#wanted || this.#runPending) return;
+    if (this.#runPending || (this.#leaving && this.#transitions.any)) return;
+    if (!this.#transitions.isDecisionDue(this.#wanted)) return;
+    this.#wanted = true;
     if (this.#waits.anyBut(view.isEmptying ? NOT_FOR_STOPS : [])) return;
-    if (this.#transition !== null) return;
     const delayMs = delayed || view.isEmptying ? 0 : propertiesOf(view).get("transition-delay");
     if (delayMs > 0) return this.#waits.add("transition-delay", delayMs);
     for (const node of staleShutdowns(view.cib))
@@ -372,7 +368,14 @@ export class DesignatedController {
     this.#run += 1;
     this.#state = "S_POLICY_ENGINE";
     this.#out.push({ type: "clear-timer", id: "recheck" });
-    this.#out.push({ type: "schedule", run: this.#run, quorumLost: this.#roster.quorumLost });
+    this.#transitions.noteInput();
+    const { quorumLost } = this.#roster;
+    this.#out.push({
+      type: "schedule",
+      run: this.#run,
+      quorumLost,
+      unannounced: this.#unannounced.all,
+    });
   }
 
   #onScheduled(event: Extract<DcEvent, { type: "scheduled" }>, view: DcView): void {
@@ -383,6 +386,7 @@ export class DesignatedController {
       const pauseS = SCHEDULER_RETRY_S[this.#failedRuns++];
       this.#recheckBy = pauseS === undefined ? null : Math.floor(view.nowMs / 1000) + pauseS;
       this.#settle(view);
+      this.#recheckMeanwhile(view);
       return;
     }
     this.#failedRuns = 0;
@@ -390,49 +394,63 @@ export class DesignatedController {
       this.#startRun(view);
       return;
     }
-    this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
-    this.#recheckBy = this.#transition.graph.recheckBy;
+    const graph = readGraph(event.graph);
+    this.#recheckBy = graph.recheckBy;
+    this.#unannounced.keepPlanned(graph);
     // In a split, the marks must stay as they were before it.
-    const marks =
-      this.#roster.members.length > 1
-        ? barredChanges(view.cib, this.#transition.graph.barredNode)
-        : [];
+    const marks = this.#roster.members.length > 1 ? barredChanges(view.cib, graph.barredNode) : [];
     if (marks.length > 0) this.#change("history", marks);
     const term = { uuid: this.#options.uuid, firstTransition: this.#firstRun };
     const migrating = stillMigrating(view.cib, this.#roster.members, term);
     const busy = stillBusy(view.cib, term);
-    this.#suppressed = new SuppressedActions(this.#transition.graph, migrating, busy);
+    this.#transitions.add(
+      event.run,
+      graph,
+      (walked) => new SuppressedActions(walked, migrating, busy),
+    );
     this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";
     this.#pump(view);
+    this.#recheckMeanwhile(view);
   }
 
-  /** Starts what may start; when nothing is left, schedules again or comes to rest. */
+  /** Starts what may start; then schedules again, or comes to rest when nothing is left. */
   #pump(view: DcView): void {
-    const transition = this.#transition;
-    if (transition === null) return;
-    if (transition.aborted && this.#isFailingOver) this.#deviceWork.detach(transition);
+    const { live } = this.#transitions;
+    if (live.length === 0) return;
+    for (const { transition } of live)
+      if (transition.aborted && this.#isFailingOver) this.#deviceWork.detach(transition);
+    for (const each of live) this.#advance(each, view);
+    for (const each of live) if (each.transition.over) this.#end(each);
+    this.#transitions.keepTicking();
+    this.#settle(view);
+  }
+
+  #advance({ transition, suppressed }: LiveTransition, view: DcView): void {
     for (let start = transition.next(); start.length > 0; start = transition.next()) {
       for (const guest of start.filter(endsGuest).flatMap(({ downed }) => downed))
         this.#onGuestFenced(guest, view);
       for (const action of start) {
-        if (this.#suppressed?.has(action) || this.#deviceWork.holdsBack(action))
+        if (suppressed.has(action) || this.#deviceWork.holdsBack(action))
           transition.end(action.id, false);
         else this.#begin(action, transition, view);
       }
     }
-    if (!transition.over) return;
+  }
+
+  #end(ended: LiveTransition): void {
+    const { transition, withheld } = ended;
     const { total, done, failed } = transition.counts();
     const how = transition.aborted ? `Stopped (${transition.abortReason})` : "Complete";
     if (total > 0 || transition.aborted) {
       const counts = { run: transition.id, done, failed, total };
-      this.#out.push(recorded({ kind: "transition-ended", ...counts, outcome: how }));
+      const more = withheld.actions > 0 && { withheld: withheld.actions };
+      this.#out.push(recorded({ kind: "transition-ended", ...counts, outcome: how, ...more }));
     }
     if (!transition.aborted && failed === 0 && done < total) this.#onStalled(transition);
     else if (!transition.aborted) this.#stalls = 0;
-    this.#transition = null;
+    this.#transitions.remove(ended);
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
-    this.#settle(view);
   }
 
   #begin(action: GraphAction, transition: Transition, view: DcView): void {
@@ -440,10 +458,15 @@ export class DesignatedController {
       // The scheduler took the node for a member: the record of its loss is still on its way into the CIB.
       this.#wanted = true;
       this.#waits.add("loss", LOSS_MS);
-      this.#abort(`${action.node} has left, and there is no quorum to fence it`);
+      this.#transitions.abort(`${action.node} has left, and there is no quorum to fence it`);
       return transition.end(action.id, false);
     }
-    if (action.operation === "stonith" && action.downed.length > 0) this.#isFailingOver = true;
+    if (action.operation === "stonith" && action.downed.length > 0) {
+      this.#isFailingOver = true;
+      // They were decided while the node was well.
+      this.#transitions.abort(`${action.node} is to be fenced`, transition);
+    }
+    this.#unannounced.noteReached(action);
     // Once they are free, resources may belong elsewhere.
     if (endsLock(action) || endsRemote(action) || movesRemote(action)) this.#wanted = true;
     if (transition.graph.interim && action.kind === "rsc_op") this.#wanted = true;
@@ -464,31 +487,41 @@ export class DesignatedController {
   }
 
   #settle(view: DcView): void {
-    if (this.#wanted) {
-      this.#startRun(view);
-      return;
-    }
-    if (this.#deviceWork.any) return;
+    this.#startRun(view);
+    if (this.#wanted || this.#runPending) return;
+    if (this.#transitions.any || this.#deviceWork.any) return;
     this.#isFailingOver = false;
     this.#state = "S_IDLE";
+    this.#setRecheck(view);
+    this.#flushWaiters();
+  }
+
+  /** A failure that expires, or a rule about the time, must not wait for an unrelated operation either. */
+  #recheckMeanwhile(view: DcView): void {
+    const { any, canOverlap } = this.#transitions;
+    if (any && canOverlap && !this.#runPending && this.#recheckBy !== null) this.#setRecheck(view);
+  }
+
+  #setRecheck(view: DcView): void {
     let delayMs = propertiesOf(view).get("cluster-recheck-interval");
     if (this.#recheckBy !== null) {
       const due = Math.max(1_000, this.#recheckBy * 1000 - view.nowMs);
       delayMs = delayMs > 0 ? Math.min(delayMs, due) : due;
     }
     if (delayMs > 0) this.#out.push({ type: "set-timer", id: "recheck", delayMs });
-    this.#flushWaiters();
   }
 
   #flushWaiters(): void {
-    const busy = this.#wanted || this.#runPending || this.#transition !== null;
+    const busy = this.#wanted || this.#runPending || this.#transitions.any;
     if (busy || this.#state !== "S_IDLE" || this.#waiters.length === 0) return;
     this.#out.push({ type: "idle", tokens: this.#waiters });
     this.#waiters = [];
   }
 
   #onResult(result: HistoryResult, view: DcView): void {
-    const outcome = this.#actions.onResult(result, this.#transition, view);
+    const transition = this.#transitions.of(result.transitionKey);
+    const outcome = this.#actions.onResult(result, transition, view);
+    if (outcome === "failed") this.#transitions.abort("operation failed", transition);
     this.#reprobe(this.#targets.reprobeAfter(result, view.cib), result.resource, view);
     // The scheduler needs the fail count too, which is on its way into the CIB.
     if (outcome === "failed") this.#waits.add("fail-count", FAIL_COUNT_MS);
@@ -497,6 +530,17 @@ export class DesignatedController {
     if (outcome === "unexpected") this.#evaluate("unexpected result", view);
     this.#pump(view);
     this.#startRun(view);
+  }
+
+  #onAcknowledged(
+    { transitionKey, ok }: Extract<DcEvent, { type: "acknowledged" }>,
+    view: DcView,
+  ): void {
+    this.#actions.onAcknowledged(transitionKey, ok, this.#transitions.of(transitionKey));
+    if (!ok) this.#recheckBy = Math.floor(view.nowMs / 1000) + REFUSED_RETRY_S;
+    this.#onDeviceAnswer(transitionKey, view);
+    this.#pump(view);
+    if (!ok) this.#recheckMeanwhile(view);
   }
 
   #onDeviceAnswer(transitionKey: string, view: DcView): void {
@@ -514,7 +558,7 @@ export class DesignatedController {
   // --- Fencing --------------------------------------------------------------------------------
 
   #onFenceReply(event: Extract<DcEvent, { type: "fence-reply" }>, view: DcView): void {
-    const outcome = this.#actions.onFenceReply(event, this.#transition, view);
+    const outcome = this.#actions.onFenceReply(event, this.#transitions, view);
     if (outcome?.givenUp === true) {
       // Not again for its own sake. The transition goes on with what does not wait for it.
       this.#out.push({ type: "set-timer", id: FENCING_RETRY, delayMs: outcome.retryMs });
@@ -531,10 +575,14 @@ export class DesignatedController {
     if (!this.#actions.isFencing(target)) {
       // A device's port or a mistyped name may be the id of a node that lives.
       if (!this.#isNode(target, view)) return;
-      this.#abort(`${target} was fenced`);
+      this.#transitions.abort(`${target} was fenced`);
       this.#wanted = true;
     }
     const reprobes = action === "on" ? [] : this.#lookForMigrated(target, view);
+    // The transition that has asked for the fencing notifies the clones, unless they were withheld from it.
+    const asker = this.#actions.transitionFencing(target);
+    if (action !== "on")
+      this.#unannounced.noteFenced(target, view.cib, (id) => this.#transitions.covers(asker, id));
     this.#actions.onFenced(target, action, reprobes, view);
     this.#roster.endWaitFor(target);
     if (action !== "on") {
@@ -548,7 +596,8 @@ export class DesignatedController {
   /** The changes that have a fenced source's targets probed. */
   #lookForMigrated(source: string, view: DcView): CibChange[] {
     const sought = this.#targets.reprobeAfterFencing(source, view.cib);
-    this.#suppressed?.afterFencing(source, [...sought.keys()]);
+    for (const { suppressed } of this.#transitions.live)
+      suppressed.afterFencing(source, [...sought.keys()]);
     return [...sought.values()].flat();
   }
 
@@ -556,7 +605,8 @@ export class DesignatedController {
     const sought = this.#targets.reprobeAfterFencing(guest, view.cib);
     this.#targets.forgetSource(guest);
     if (sought.size === 0) return;
-    this.#suppressed?.afterGuestFencing(guest, [...sought.keys()]);
+    for (const { suppressed } of this.#transitions.live)
+      suppressed.afterGuestFencing(guest, [...sought.keys()]);
     this.#change("fenced", [...sought.values()].flat());
     this.#waits.add("fenced", FENCED_MS);
   }
@@ -578,9 +628,17 @@ export class DesignatedController {
       return;
     }
     if (id.startsWith("action:")) {
-      if (this.#deviceWork.timedOut(id) || this.#actions.onTimeout(id, this.#transition, view)) {
-        this.#evaluate("action timed out", view);
-      }
+      const timedOut =
+        this.#deviceWork.timedOut(id) ||
+        this.#transitions.live.some(({ transition }) =>
+          this.#actions.onTimeout(id, transition, view),
+        );
+      if (timedOut) this.#evaluate("action timed out", view);
+      this.#pump(view);
+      return;
+    }
+    if (id === TICK_TIMER) {
+      this.#transitions.tick();
       this.#pump(view);
       return;
     }

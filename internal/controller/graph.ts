@@ -43,6 +43,18 @@ export interface Synapse {
   actions: GraphAction[];
   /** Ids of the actions that must be done before. */
   inputs: number[];
+  /** Null for the actions of no resource, and in a graph without tied sets. */
+  set: TiedSet | null;
+  /** It changes what is known of a whole remote node or guest. Only a graph with tied sets tells. */
+  isOfRemoteNode: boolean;
+}
+
+/** Resources that are only decided on together: see `scheduler/ties.ts`. */
+export interface TiedSet {
+  /** The ids of its resources and of their parts, without instance numbers. */
+  members: string[];
+  /** Resources of other sets that must not be busy while this one acts. */
+  follows: string[];
 }
 
 export interface Graph {
@@ -64,13 +76,16 @@ export interface Graph {
   interim: boolean;
   /** The id of the node of a pair on which no service is allowed. */
   barredNode: string | null;
+  /** The property `independent-recovery` is on. */
+  hasTiedSets: boolean;
 }
 
 /** Reads a `<transition_graph>`. The element is not changed and stays referenced. */
 export function readGraph(root: Element): Graph {
   assert(root.name === "transition_graph", `<${root.name}> is no transition graph`);
   const actions = new Map<number, GraphAction>();
-  const synapses = root.elements("synapse").map((element) => readSynapse(element, actions));
+  const sets = new Map(root.elements("tied_set").map((element) => [element.id, readSet(element)]));
+  const synapses = root.elements("synapse").map((element) => readSynapse(element, actions, sets));
   const recheck = root.get("recheck-by");
   return {
     synapses,
@@ -84,10 +99,20 @@ export function readGraph(root: Element): Graph {
     recheckBy: recheck === null ? null : integer(recheck, 0),
     interim: root.has("interim"),
     barredNode: root.get("barred-node"),
+    hasTiedSets: root.has("tied-sets"),
   };
 }
 
-function readSynapse(element: Element, actions: Map<number, GraphAction>): Synapse {
+function readSet(element: Element): TiedSet {
+  const words = (name: string): string[] => element.get(name)?.split(" ") ?? [];
+  return { members: words("members"), follows: words("follows") };
+}
+
+function readSynapse(
+  element: Element,
+  actions: Map<number, GraphAction>,
+  sets: ReadonlyMap<string, TiedSet>,
+): Synapse {
   const own: GraphAction[] = [];
   for (const set of element.elements("action_set")) {
     for (const child of set.elements()) {
@@ -103,7 +128,14 @@ function readSynapse(element: Element, actions: Map<number, GraphAction>): Synap
     }
   }
   const priority = parseScore(element.get("priority") ?? "0") ?? 0;
-  return { id: integer(element.get("id"), -1), priority, actions: own, inputs };
+  return {
+    id: integer(element.get("id"), -1),
+    priority,
+    actions: own,
+    inputs,
+    set: sets.get(element.get("tied-set") ?? "") ?? null,
+    isOfRemoteNode: element.has("remote-node"),
+  };
 }
 
 /** Reads one action of a graph; also from its text as it went to the node that carries it out. */
@@ -161,6 +193,16 @@ export function isOfConnection({ resource }: GraphAction): boolean {
 
 export function isMigration({ operation }: GraphAction): boolean {
   return operation === "migrate_to" || operation === "migrate_from";
+}
+
+/** A migration is work for both of its ends; a remote node's work counts for the node that drives it. */
+export function nodesOf(action: GraphAction): string[] {
+  const { node, router, parameters } = action;
+  if (node === null) return [];
+  if (!isMigration(action)) return [router ?? node];
+  const { CRM_meta_migrate_source: source = node, CRM_meta_migrate_target: target = node } =
+    parameters;
+  return [...new Set([router ?? node, source, target])];
 }
 
 function readResource(primitive: Element): GraphResource {

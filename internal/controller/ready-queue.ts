@@ -1,13 +1,5 @@
-import {
-  connectionMovedBy,
-  type GraphAction,
-  isMigration,
-  isOfConnection,
-  type Synapse,
-} from "./graph.ts";
-
-/** How many operations a cluster node may be given at a time. */
-export type JobLimit = (node: string) => number;
+import { connectionMovedBy, type GraphAction, isMigration, type Synapse } from "./graph.ts";
+import { occupiedNodes, type Slots } from "./slots.ts";
 
 /**
  * A connection that moves gives up what is under way on its remote node, so the two take turns. A guest's
@@ -26,24 +18,25 @@ interface Lane {
 
 /** Synapses whose inputs are done, given out by rank as their nodes have free job slots. */
 export class ReadyQueue {
-  readonly #jobLimit: JobLimit;
+  readonly #slots: Slots;
   readonly #migrationLimit: number;
   readonly #rank: (synapse: Synapse) => number;
   readonly #lanes = new Map<string, Lane>();
-  /** In flight, by node. */
-  readonly #jobs = new Map<string, number>();
-  readonly #migrations = new Map<string, number>();
   /** In flight, by connection; 0 once it has ended. */
   readonly #uses = { move: new Map<string, number>(), work: new Map<string, number>() };
 
-  constructor(jobLimit: JobLimit, migrationLimit: number, rank: (synapse: Synapse) => number) {
+  constructor(slots: Slots, migrationLimit: number, rank: (synapse: Synapse) => number) {
     this.#rank = rank;
-    this.#jobLimit = jobLimit;
+    this.#slots = slots;
     this.#migrationLimit = migrationLimit > 0 ? migrationLimit : Number.POSITIVE_INFINITY;
   }
 
   get empty(): boolean {
     return [...this.#lanes.values()].every((lane) => lane.synapses.length === 0);
+  }
+
+  get waiting(): Synapse[] {
+    return [...this.#lanes.values()].flatMap((lane) => lane.synapses);
   }
 
   add(synapse: Synapse): void {
@@ -70,12 +63,16 @@ export class ReadyQueue {
       if (first === null || this.#rank(head) < this.#rank(first.synapses.at(-1)!)) first = lane;
     }
     const synapse = first?.synapses.pop() ?? null;
-    for (const action of synapse?.actions ?? []) this.#count(action, 1);
+    for (const action of synapse?.actions ?? []) {
+      this.#slots.occupy(action);
+      this.#countUses(action, 1);
+    }
     return synapse;
   }
 
   release(action: GraphAction): void {
-    this.#count(action, -1);
+    this.#slots.release(action);
+    this.#countUses(action, -1);
   }
 
   #hasRoom({ nodes, migrates, claims }: Lane): boolean {
@@ -84,8 +81,8 @@ export class ReadyQueue {
     if (claims.some(isTaken)) return false;
     return nodes.every(
       (node) =>
-        (this.#jobs.get(node) ?? 0) < Math.max(1, this.#jobLimit(node)) &&
-        (!migrates || (this.#migrations.get(node) ?? 0) < this.#migrationLimit),
+        this.#slots.hasRoom(node) &&
+        (!migrates || this.#slots.migrationsOn(node) < this.#migrationLimit),
     );
   }
 
@@ -99,25 +96,10 @@ export class ReadyQueue {
     return steps > 0 || this.#lanes.values().some(waits);
   }
 
-  #count(action: GraphAction, by: number): void {
+  #countUses(action: GraphAction, by: number): void {
     for (const [connection, use] of claimsOf(action))
       this.#uses[use].set(connection, (this.#uses[use].get(connection) ?? 0) + by);
-    for (const node of occupiedNodes(action)) {
-      this.#jobs.set(node, (this.#jobs.get(node) ?? 0) + by);
-      if (isMigration(action)) this.#migrations.set(node, (this.#migrations.get(node) ?? 0) + by);
-    }
   }
-}
-
-/** A migration is work for both of its ends; a remote node's work counts for who drives it. */
-function occupiedNodes(action: GraphAction): string[] {
-  const { kind, node, router, parameters } = action;
-  // A connection is no work, and may wait a minute for a remote node that is off.
-  if (kind !== "rsc_op" || node === null || isOfConnection(action)) return [];
-  if (!isMigration(action)) return [router ?? node];
-  const { CRM_meta_migrate_source: source = node, CRM_meta_migrate_target: target = node } =
-    parameters;
-  return [...new Set([router ?? node, source, target])];
 }
 
 /** A monitor is renewed after the move, and a notification may be left out. */

@@ -1,7 +1,7 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
 import { type Graph, type GraphAction, movesRemote, type Synapse } from "./graph.ts";
-
-import { type JobLimit, ReadyQueue } from "./ready-queue.ts";
+import { ReadyQueue } from "./ready-queue.ts";
+import { Slots } from "./slots.ts";
 import { ranking } from "./urgency.ts";
 
 /** An action that was started and has not ended. */
@@ -24,7 +24,7 @@ export class Transition {
   #failed = new Set<number>();
   #pending = new Map<number, Pending>();
   /** Actions of each fired synapse that have not ended. */
-  #open = new Map<Synapse, number>();
+  #unended = new Map<Synapse, number>();
   /** Inputs of each synapse that are not done. */
   #missing = new Map<Synapse, number>();
   /** Synapses that wait for a synapse. */
@@ -35,14 +35,18 @@ export class Transition {
   /** The members that connections have moved to in this transition, by remote node. */
   #drivers = new Map<string, string>();
 
-  constructor(id: number, graph: Graph, jobLimit: JobLimit = () => Number.POSITIVE_INFINITY) {
+  readonly #slots: Slots;
+
+  /** Transitions that overlap share their `slots`. */
+  constructor(id: number, graph: Graph, slots: Slots = new Slots()) {
+    this.#slots = slots;
     this.id = id;
     this.graph = graph;
     const synapseOf = new Map<number, Synapse>();
     for (const synapse of graph.synapses) {
       for (const action of synapse.actions) synapseOf.set(action.id, synapse);
     }
-    this.#ready = new ReadyQueue(jobLimit, graph.migrationLimit, ranking(graph, synapseOf));
+    this.#ready = new ReadyQueue(slots, graph.migrationLimit, ranking(graph, synapseOf));
 
     // From the end: the queue takes an earlier synapse without a search.
     for (const synapse of graph.synapses.toReversed()) {
@@ -88,6 +92,22 @@ export class Transition {
     return [...this.#pending.values()].map((entry) => entry.action);
   }
 
+  /** The synapses that are in flight, and those that will begin if all goes well. */
+  open(): Synapse[] {
+    const inFlight = this.#pending.values().map(({ synapse }) => synapse);
+    const open = new Set([...inFlight, ...this.#ready.waiting]);
+    const missing = new Map<Synapse, number>();
+    // The loop also visits what it adds.
+    for (const synapse of open) {
+      for (const dependent of this.#dependents.get(synapse) ?? []) {
+        const left = (missing.get(dependent) ?? this.#missing.get(dependent)!) - 1;
+        missing.set(dependent, left);
+        if (left === 0 && this.#mayStart(dependent)) open.add(dependent);
+      }
+    }
+    return [...open];
+  }
+
   counts(): { total: number; done: number; failed: number; pending: number } {
     return {
       total: this.graph.actions.size,
@@ -110,7 +130,7 @@ export class Transition {
   next(): GraphAction[] {
     const start: GraphAction[] = [];
     for (let synapse = this.#take(); synapse !== null; synapse = this.#take()) {
-      this.#open.set(synapse, synapse.actions.length);
+      this.#unended.set(synapse, synapse.actions.length);
       for (const action of synapse.actions.map((each) => this.#rerouted(each))) {
         this.#pending.set(action.id, { action, synapse });
         start.push(action);
@@ -142,9 +162,9 @@ export class Transition {
     this.#ready.release(action);
     if (ok && movesRemote(action)) this.#drivers.set(action.resource!.id, action.node!);
     (ok ? this.#done : this.#failed).add(actionId);
-    const open = this.#open.get(entry.synapse)! - 1;
-    this.#open.set(entry.synapse, open);
-    if (open === 0) this.#synapseEnded(entry.synapse);
+    const left = this.#unended.get(entry.synapse)! - 1;
+    this.#unended.set(entry.synapse, left);
+    if (left === 0) this.#synapseEnded(entry.synapse);
   }
 
   #synapseEnded(synapse: Synapse): void {
@@ -162,13 +182,7 @@ export class Transition {
 
   #take(): Synapse | null {
     const limit = this.graph.batchLimit;
-    return limit > 0 && this.#inFlight() >= limit ? null : this.#ready.take();
-  }
-
-  #inFlight(): number {
-    let count = 0;
-    for (const { action } of this.#pending.values()) if (action.kind !== "pseudo_event") count += 1;
-    return count;
+    return limit > 0 && this.#slots.inFlight >= limit ? null : this.#ready.take();
   }
 
   #mayStart(synapse: Synapse): boolean {

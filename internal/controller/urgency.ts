@@ -18,7 +18,12 @@ export function ranking(
   }
   const ahead = (synapse: Synapse): number =>
     synapse.actions.some(continuesMove) ? 2 : Number(urgent.has(synapse));
-  return (synapse) => synapse.id - ahead(synapse) * graph.synapses.length;
+  // Not the number of synapses: some may have been withheld.
+  const span = graph.synapses.reduce(
+    (most, { id }) => Math.max(most, id + 1),
+    graph.synapses.length,
+  );
+  return (synapse) => synapse.id - ahead(synapse) * span;
 }
 
 function continuesMove(action: GraphAction): boolean {

@@ -84,8 +84,8 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
     "notice",
     path === null ? say(kind, { run }) : say("transition-saved", { run, path }),
   ],
-  "action-initiated": ({ kind, ...values }) => ["info", say(kind, values)],
-  "transition-ended": ({ kind, ...values }) => ["notice", say(kind, values)],
+  "action-initiated": ({ kind, task, key, node }) => ["info", say(kind, { task, key, node })],
+  "transition-ended": ({ kind, withheld: _, ...values }) => ["notice", say(kind, values)],
   "ran-twice": ({ resource, nodes }) => [
     "error",
     say("active-twice", { resource, nodes: allOf(nodes) }),

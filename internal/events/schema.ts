@@ -82,13 +82,15 @@ const ClusterEvent = z.discriminatedUnion("kind", [
     alsoOn: names.optional(),
   }),
   event("transition-calculated", { run: number, path: text.nullable() }),
-  event("action-initiated", { task: text, key: text, node }),
+  event("action-initiated", { task: text, key: text, node, run: number.optional() }),
   event("transition-ended", {
     run: number,
     done: number,
     failed: number,
     total: number,
     outcome: text,
+    /** So many further actions of its graph had to wait for earlier transitions. */
+    withheld: number.optional(),
   }),
   event("ran-twice", { resource: text, nodes: names }),
   event("attribute-changed", { node, name: text, from: text.nullable(), to: text.nullable() }),

@@ -6,6 +6,9 @@ import {
   checkReportsOf,
   findOrderLoop,
   forgottenServices,
+  type HoldUp,
+  holdUpMessage,
+  holdUps,
   liveNodes,
   type MissingQuorum,
   type OrderLoop,
@@ -67,6 +70,7 @@ interface Inquiry {
   atRest: WorkingSet;
   loop: OrderLoop | null;
   adviser: Adviser;
+  holdUpOf(resource: Resource): HoldUp | null;
   /** The ring has votes enough for a quorum, and `wait_for_all` holds it back. */
   waitsForAll: boolean;
 }
@@ -91,6 +95,7 @@ export function explainResource(
     atRest: rests ? working : new ClusterCopy(working.cib, working.options).settle(),
     loop: outlook.stuck ? findOrderLoop(working) : null,
     adviser: new Adviser(working, missing, isIdle(working, outlook)),
+    holdUpOf: holdUps(working),
     waitsForAll: missing?.votes.waitsForAll === true && missing.votes.total >= missing.votes.needed,
   };
   const shared = only === null ? blockedAlike(working, asked) : null;
@@ -322,7 +327,7 @@ function isReachedByAgents(goal: Goal, state: WorkingSet): boolean {
 }
 
 function* remarks(
-  { working, adviser }: Inquiry,
+  { working, adviser, holdUpOf }: Inquiry,
   resource: Resource,
   fate: Fate,
 ): Iterable<Message> {
@@ -357,6 +362,8 @@ function* remarks(
   if (resource.failed && resource.managed) yield say("explain.may-be-down");
   const fencing = whyOf([...unfenced(working, resource)]);
   if (fencing !== null && !fate.thwarted) yield say("explain.must-wait", { why: fencing });
+  const holdUp = holdUpOf(resource);
+  if (holdUp !== null) yield say("explain.must-wait", { why: holdUpMessage(holdUp) });
   const demoted = traced(working, resource, [...unpromoted(working, resource)]);
   if (demoted !== null && fate.nodes.length > 0)
     yield say("explain.none-promoted", { why: demoted });

@@ -101,6 +101,7 @@ export class ClusterCopy {
   /** Runs one transition after the other until none is left; the scheduler's last decision. */
   settle(): WorkingSet {
     finishPending(this.cib);
+    this.journal.beginCause();
     const most = TRANSITIONS_MAX + this.#unrecorded.size;
     const met = new Set<string>();
     for (;;) {

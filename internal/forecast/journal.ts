@@ -1,7 +1,14 @@
 import { withoutInstance } from "../base/mod.ts";
 import { statesOf } from "../cib/mod.ts";
 import { type GraphAction, servicesOf } from "../controller/mod.ts";
-import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import {
+  type Action,
+  type Node,
+  type Resource,
+  Role,
+  Ties,
+  type WorkingSet,
+} from "../scheduler/mod.ts";
 import { liveNodes, serviceName } from "./placement.ts";
 import type { Duration, ForecastOutage, ForecastStep } from "./types.ts";
 import { type OrderedAction, taskOf } from "./walk.ts";
@@ -25,11 +32,19 @@ export class Journal {
   readonly #turns: Turn[] = [];
   readonly #timesTaken: ReadonlyMap<string, number>;
   #transition = 0;
+  /** With `independent-recovery`: from when on any set can act, and when each top-level resource has last done so. */
+  #freeAt: Duration = this.elapsed;
+  readonly #busyUntil = new Map<string, Duration>();
   /** How long a fencing takes. Unless this is set, it is expected to take no time. */
   fencingTime: ((node: string, working: WorkingSet) => Duration) | null = null;
 
   constructor(timesTaken: ReadonlyMap<string, number>) {
     this.#timesTaken = timesTaken;
+  }
+
+  /** What follows is a new cause, which comes when all before it has ended. */
+  beginCause(): void {
+    this.#freeAt = this.elapsed;
   }
 
   /** Time in which the cluster does nothing, because it has not noticed a failure yet. */
@@ -71,20 +86,18 @@ export class Journal {
     idle: ReadonlySet<number>,
   ): void {
     this.#transition += 1;
-    const begun = delayed(this.elapsed, working.properties.get("transition-delay"));
-    const owners = new Map(working.actions.map(({ id, resource }) => [id, resource]));
+    const owners = new Map(working.actions.map((action) => [action.id, action]));
+    const beginOf = this.#beginnings(working);
     const done = new Map<number, { end: Duration; steps: number[] }>();
     const migrated = new Set<Resource | null>();
     for (const { action, inputs } of actions) {
       const before = inputs.flatMap((id) => done.get(id) ?? []);
+      const owner = owners.get(action.id);
+      const begun = delayed(beginOf(owner), working.properties.get("transition-delay"));
       const ready = before.map(({ end }) => end).reduce(later, begun);
       const start = delayed(ready, startDelayMs(action));
       const end = this.#endOf(action, start, working);
-      const [task, resource, node] = [
-        taskOf(action),
-        owners.get(action.id) ?? null,
-        action.node ?? "",
-      ];
+      const [task, resource, node] = [taskOf(action), owner?.resource ?? null, action.node ?? ""];
       let steps = [...new Set(before.flatMap((each) => each.steps))];
       if (action.kind !== "pseudo_event" && TOLD.test(task)) {
         steps = [this.#step(task, resource && serviceName(resource), node, steps)];
@@ -97,7 +110,25 @@ export class Journal {
       }
       done.set(action.id, { end, steps });
       this.elapsed = later(this.elapsed, end);
+      const top = resource?.top(true).id;
+      if (top === undefined || resource!.isConnection) this.#freeAt = later(this.#freeAt, end);
+      else this.#busyUntil.set(top, later(this.#busyUntil.get(top) ?? end, end));
     }
+  }
+
+  /** When the earlier transitions let an action of the next one begin. */
+  #beginnings(working: WorkingSet): (action: Action | undefined) => Duration {
+    const [all, freeAt, busyUntil] = [this.elapsed, this.#freeAt, new Map(this.#busyUntil)];
+    if (busyUntil.size === 0 || !working.properties.get("independent-recovery")) return () => all;
+    const ties = new Ties(working);
+    return (action) => {
+      if (!action?.resource) return all;
+      const awaited = [action.resource, ...ties.awaitedBy(action).map(({ first }) => first)];
+      return awaited
+        .flatMap((each) => ties.setOf(each))
+        .flatMap(({ id }) => busyUntil.get(id) ?? [])
+        .reduce(later, freeAt);
+    };
   }
 
   outages(): ForecastOutage[] {

@@ -5,6 +5,7 @@ export { hasLease, resetCause, switchRestartResets } from "./emptying.ts";
 export { awaitsFencing, isLost, membersCanFence, reachWarnings } from "./fencing.ts";
 export { forecastOf } from "./forecast.ts";
 export { forcedBootstrap } from "./galera.ts";
+export { type HoldUp, holdUpMessage, holdUps } from "./held-up.ts";
 export { type NodeServices, servicesOn } from "./node-services.ts";
 export { transientPair } from "./node-states.ts";
 export { findOrderLoop, type OrderLoop, ordersBetween } from "./order-loop.ts";

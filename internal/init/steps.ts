@@ -42,6 +42,7 @@ export function startOf(wishes: Wishes, stage: Stage, measuredMs = 0): Step[] {
     startStep("--all"),
     ...fencingSteps(wishes, measuredMs),
     pcs("resource defaults update resource-stickiness=100"),
+    pcs("property set independent-recovery=true"),
     pcs("cluster enable --all"),
   ];
 }

@@ -251,6 +251,10 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "no-startup-probes.effect": "刷新之后，集群可能会再次启动已在运行的资源。",
   "no-startup-probes.next": "请将 enable-startup-probes 设为 true。",
   "no-startup-probes.text": "属性 enable-startup-probes 已关闭",
+  "recovery-waits.effect": "当一个服务需要一分钟启动或停止时，另一个发生故障的服务也会停止一分钟。",
+  "recovery-waits.next":
+    "请启用 independent-recovery。由约束关联的服务仍会相互等待；参见 'muster help concepts'。",
+  "recovery-waits.text": "恢复会等待无关服务的操作",
   "no-stickiness.effect":
     "节点恢复或隔离设备失败时，健康的服务可能被移动，而每次移动都是一次中断。",
   "no-stickiness.next": "请设置默认的 resource-stickiness，让资源留在当前运行的节点。",

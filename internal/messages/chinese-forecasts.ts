@@ -7,6 +7,17 @@ export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> =
   "advice.run-this": "{conditions}，请运行：",
   "advice.would-be-fenced": "{node} 将被隔离",
   "detail.device-does-not-vote": "仲裁设备在另一个节点上没有投票",
+  "held-up.by-anything":
+    "必须先等 {resource} 在 {node} 上的[task]操作结束，因为未启用 independent-recovery",
+  "held-up.tie.attribute": "读取节点属性 {id} 的规则",
+  "held-up.tie.colocation": "共置约束 {id}",
+  "held-up.tie.deleted": "已删除的资源 {id}（它可能是同一个服务）",
+  "held-up.tie.guest": "客户机 {id}",
+  "held-up.tie.order": "顺序约束 {id}",
+  "held-up.tie.utilization": "两者共用的节点容量",
+  "held-up.tied": "必须先等 {resource} 在 {node} 上的[task]操作结束，原因是{why}",
+  "held-up.within":
+    "必须先等 {resource} 在 {node} 上的[task]操作结束，因为两者属于同一个组、克隆或捆绑",
   "detail.due-on": "集群正在 {nodes} 上将其投入服务",
   "detail.last-failure": "{node}，[task]：[reason]",
   "detail.no-such-plug": "它没有名为 {plugs} 的插口",

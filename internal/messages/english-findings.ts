@@ -313,6 +313,11 @@ export const ENGLISH_FINDINGS = {
   "no-startup-probes.effect": "After a refresh, the cluster can start a resource a second time.",
   "no-startup-probes.next": "Set enable-startup-probes to true.",
   "no-startup-probes.text": "The property enable-startup-probes is off",
+  "recovery-waits.effect":
+    "While one service takes a minute to start or stop, another one that fails stays down for that minute.",
+  "recovery-waits.next":
+    "Turn on independent-recovery. Services that a constraint ties together still wait for each other; see 'muster help concepts'.",
+  "recovery-waits.text": "A recovery waits for the operations of unrelated services",
   "no-stickiness.effect":
     "A healthy service can be moved when a node comes back or a fence device fails, and each move is an outage.",
   "no-stickiness.next": "Set a default resource-stickiness, so that resources stay where they run.",

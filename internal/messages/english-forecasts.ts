@@ -6,6 +6,17 @@ export const ENGLISH_FORECASTS = {
   "advice.run-this": "Run this {conditions}:",
   "advice.would-be-fenced": "{node} would be fenced",
   "detail.device-does-not-vote": "the quorum device does not vote on another node",
+  "held-up.by-anything":
+    "the {task} of {resource} on {node} has to end first, because independent-recovery is off",
+  "held-up.tie.attribute": "a rule that reads the node attribute {id}",
+  "held-up.tie.colocation": "the colocation {id}",
+  "held-up.tie.deleted": "the deleted resource {id}, which may be the same service",
+  "held-up.tie.guest": "the guest {id}",
+  "held-up.tie.order": "the order {id}",
+  "held-up.tie.utilization": "the nodes' capacity, which both use",
+  "held-up.tied": "the {task} of {resource} on {node} has to end first, because of {why}",
+  "held-up.within":
+    "the {task} of {resource} on {node} has to end first, because both are in one group, clone or bundle",
   "detail.due-on": "the cluster is bringing it into service on {nodes}",
   "detail.last-failure": "{node}, {task}: {reason}",
   "detail.no-such-plug": "it has no plug called {plugs}",

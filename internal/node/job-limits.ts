@@ -18,6 +18,11 @@ export class JobLimits {
     this.#most = parts.options.operationLimit;
   }
 
+  /** Without regard to the load. The other nodes do not tell theirs, and are taken to be like this one. */
+  get most(): number {
+    return this.#most;
+  }
+
   /** A node that has not said (an older version never does) is taken to be like this one. */
   of(node: string): number {
     // Without quorum the stops race the other side's starts: no load may slow them.

@@ -102,6 +102,11 @@ export const CORRECTIONS = {
     "It can forget the failure, and leave the service down or run it twice.",
     "simulated/operations/expired-unrecovered",
   ],
+  recoveredFailure: [
+    "A failure from which an instance has recovered causes no restart at its next demotion.",
+    "It takes the demotion for the first step of a recovery, and stops and starts the instance.",
+    "simulated/roles/recovered-then-demoted",
+  ],
   failureInSameSecond: [
     "If a monitor succeeds and fails within one second, the failure counts.",
     "It can take the success for the later result, and never recover the service.",

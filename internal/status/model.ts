@@ -7,6 +7,7 @@ import { SPARED, STATES } from "../health/mod.ts";
 import type { Message } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { DiskStatus } from "../sbd/mod.ts";
+import { TIE_KINDS } from "../scheduler/mod.ts";
 
 const names = z.array(z.string());
 export const Moment = z.number().describe("Milliseconds since 1970");
@@ -123,6 +124,20 @@ export const ResourceState = z
         "An instance is started; of a promotable clone, promoted unless promoted-max is 0. False while it fails its health check or has lost its network",
       ),
     instances: z.array(Instance),
+    heldUpBy: z
+      .object({
+        resource: z.string(),
+        task: z.string(),
+        node: z.string(),
+        ties: z
+          .array(z.object({ kind: z.enum(TIE_KINDS), id: z.string() }))
+          .nullable()
+          .describe(
+            "The constraints and other ties that lead to that resource. Empty within a group, clone or bundle. Null if the property independent-recovery is off and nothing ties them",
+          ),
+      })
+      .optional()
+      .describe("While it is out of service: an operation under way that has to end first"),
     dueOn: names
       .optional()
       .describe(

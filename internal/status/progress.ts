@@ -1,6 +1,7 @@
 /** What is only passing: a start that the cluster is about to make, and a failure that it has repaired. */
 import { INFINITY_SCORE } from "../base/mod.ts";
 import { failCount } from "../crm-output/mod.ts";
+import { holdUps } from "../forecast/mod.ts";
 import { decide, type Resource, type WorkingSet } from "../scheduler/mod.ts";
 import type { Facts, ResourceState } from "./model.ts";
 
@@ -29,8 +30,10 @@ export function ageOfFailures(
 export function withDueStarts(facts: Facts, working: WorkingSet): Facts {
   const isWaiting = facts.resources.some(({ serving, disabled }) => !serving && !disabled);
   if (!isWaiting || !facts.quorate || facts.dc === null) return facts;
+  const decided = decide(working).working;
+  const holdUpOf = holdUps(decided);
   const due = Map.groupBy(
-    decide(working).working.actions.filter(
+    decided.actions.filter(
       ({ task, node, runnable, optional }) =>
         (task === "start" || task === "promote") && node !== null && runnable && !optional,
     ),
@@ -40,7 +43,11 @@ export function withDueStarts(facts: Facts, working: WorkingSet): Facts {
     const actions = each.serving
       ? undefined
       : due.get(`${each.id} ${each.promotable ? "promote" : "start"}`);
-    return actions ? { ...each, dueOn: [...new Set(actions.map(({ node }) => node!.name))] } : each;
+    if (actions === undefined) return each;
+    const dueOn = [...new Set(actions.map(({ node }) => node!.name))];
+    // An instance that is being started is no reason why its clone waits.
+    const heldUpBy = holdUpOf(actions[0]!.resource!);
+    return { ...each, dueOn, ...(heldUpBy && heldUpBy.resource !== each.id && { heldUpBy }) };
   });
   return { ...facts, resources };
 }

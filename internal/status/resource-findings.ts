@@ -1,5 +1,6 @@
 import { md5 } from "../base/mod.ts";
-import { nameList, say } from "../messages/mod.ts";
+import { holdUpMessage } from "../forecast/mod.ts";
+import { clauses, nameList, say } from "../messages/mod.ts";
 import { failsItsChecks, ofChecks } from "./check-findings.ts";
 import { finding } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
@@ -52,7 +53,7 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   const kind =
     trouble === "not-running" && hasServingTwin(facts, resource) ? "idle-replica" : trouble;
   const isDue = kind === "under-way" && resource.dueOn !== undefined;
-  const detail = isDue
+  const cause = isDue
     ? say("detail.due-on", { nodes: nameList(resource.dueOn!) })
     : failure &&
       say("detail.last-failure", {
@@ -60,6 +61,8 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
         task: failure.action,
         reason: failure.reason || failure.result,
       });
+  const holdUp = resource.heldUpBy && holdUpMessage(resource.heldUpBy);
+  const detail = holdUp && cause ? clauses([cause, holdUp])! : (holdUp ?? cause);
   yield* ofChecks(resource, facts);
   const isTold = kind === "under-way" && failsItsChecks(resource);
   if (kind !== null && !isTold && !(kind === "not-running" && facts.stopAll))

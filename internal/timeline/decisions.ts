@@ -9,6 +9,7 @@ import {
   transitionItems,
   writeTransition,
 } from "../crm-output/mod.ts";
+import type { EventOf } from "../events/mod.ts";
 import { walkGraph } from "../forecast/mod.ts";
 import { say } from "../messages/mod.ts";
 import { doubleRuns, schedule, type WorkingSet } from "../scheduler/mod.ts";
@@ -103,29 +104,47 @@ export function wasNotBegun({ run, outcome, started, decided }: Decision): boole
 function loggedRuns(lines: Line[]): Map<string, Logged> {
   const runs = new Map<string, Logged>();
   let current: Logged | null = null;
+  /** Those that have not ended. With `independent-recovery`, that can be earlier ones too. */
+  const unended = new Map<number | undefined, Logged>();
   let byFirstRelease = true;
   for (const line of lines) {
     const { event, setBackMs = 0 } = line;
     if (line.stored || is(line, "operation", "configuration-changed")) byFirstRelease = false;
     if (current !== null && !byFirstRelease) current.byFirstRelease = false;
-    if (event?.kind === "engine-started") [current, byFirstRelease] = [null, true];
+    if (event?.kind === "engine-started") {
+      [current, byFirstRelease] = [null, true];
+      unended.clear();
+    }
     if (event?.kind === "transition-calculated") {
       current = { run: event.run, outcome: null, started: [], byFirstRelease, setBackMs };
       runs.set(event.path?.split("/").at(-1) ?? "", current);
+      unended.set(event.run, current);
     }
     if (event?.kind === "action-initiated")
-      current?.started.push(actionText(event.task, event.key, event.node));
+      (unended.get(event.run) ?? current)?.started.push(
+        actionText(event.task, event.key, event.node),
+      );
     if (event?.kind === "fencing-initiated")
       current?.started.push(`${event.action} fencing of ${event.node}`);
-    if (event?.kind === "transition-ended" && current?.run === event.run) {
-      const { outcome, done, failed, total } = event;
-      // What waits for a failed action is never started, also where nothing aborts the transition.
-      current.outcome = outcome === "Complete" && failed > 0 ? "Ended after a failure" : outcome;
-      current.stalled = current.outcome === "Complete" && done < total;
-      current = null;
+    if (event?.kind === "transition-ended" && unended.has(event.run)) {
+      const ended = unended.get(event.run)!;
+      ended.outcome = outcomeOf(event);
+      ended.stalled =
+        event.outcome === "Complete" && event.failed === 0 && event.done < event.total;
+      unended.delete(event.run);
+      if (ended === current) current = null;
     }
   }
   return runs;
+}
+
+function outcomeOf({ outcome, failed, withheld }: EventOf<"transition-ended">): string {
+  if (outcome !== "Complete") return outcome;
+  // What waits for a failed action is never started, also where nothing aborts the transition.
+  if (failed > 0) return "Ended after a failure";
+  return withheld === undefined
+    ? outcome
+    : "Complete, apart from what had to wait for earlier transitions";
 }
 
 /** Log and graph differ in whether they number the instances of a clone. */

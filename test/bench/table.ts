@@ -2,7 +2,7 @@
  * `npm run bench`: the figures of measurements.md, with the originals beside muster in one run. It
  * needs root and an otherwise idle machine, and builds a package unless LAB_DEB names one.
  *
- *   npm run bench [-- keepalived ipmi sbd watchdog failover recover dummies100 commands idle ring]
+ *   npm run bench [-- keepalived ipmi sbd watchdog failover recover beside dummies100 dummies100-independent commands idle ring]
  *
  * RUNS sets how often each measurement is repeated; the table has the medians.
  */
@@ -16,7 +16,15 @@ import { besideKeepalived } from "./keepalived.ts";
 import { median as medianOf } from "./median.ts";
 import { watchdogOutage } from "./watchdogs.ts";
 
-const CLUSTER_PARTS = ["failover", "recover", "dummies100", "commands", "idle"];
+const CLUSTER_PARTS = [
+  "failover",
+  "recover",
+  "beside",
+  "dummies100",
+  "dummies100-independent",
+  "commands",
+  "idle",
+];
 const PARTS = ["keepalived", "ipmi", "sbd", "watchdog", ...CLUSTER_PARTS, "ring"];
 /** How much longer the loss of the first node of an SBD pair may take than that of the second. */
 const SBD_HEAD_START_S = 10;
@@ -57,7 +65,19 @@ const ROWS: Row[] = [
   { title: "a node is powered off", unit: "s", aim: 0.3, figure: "failover: node killed" },
   { title: "an OCF daemon is killed", unit: "s", aim: 0.4, figure: "recover: ocf" },
   { title: "haproxy is killed", unit: "s", aim: 1, figure: "recover: systemd" },
+  {
+    title: "an OCF daemon is killed beside a start of 20 s",
+    unit: "s",
+    aim: 0.1,
+    figure: "beside: ocf",
+  },
   { title: "100 new resources start", unit: "s", aim: 0.12, figure: "dummies: 100" },
+  {
+    title: "the same with independent-recovery",
+    unit: "s",
+    aim: 0.12,
+    figure: "independent dummies: 100",
+  },
   ...["crm_resource -L", "crm_mon -1 --output-as=xml", "crm_mon -1"].map(command),
   ...["crm_verify -L", "crm_simulate -sL", "cibadmin -Q", "pcs status"].map(command),
   { title: "the ring at rest, of a core", unit: "%", aim: 1, figure: "idle: CPU", value: ringCpu },

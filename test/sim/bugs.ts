@@ -6,6 +6,7 @@
 
 import { type Bug, hunt } from "./hunt.ts";
 import { LEASE_BUGS } from "./lease-bugs.ts";
+import { OVERLAP_BUGS } from "./overlap-bugs.ts";
 import { RING_BUGS } from "./ring-bugs.ts";
 import { WORK_BUGS } from "./work-bugs.ts";
 
@@ -13,6 +14,7 @@ export const BUGS: readonly Bug[] = [
   ...RING_BUGS,
   ...WORK_BUGS,
   ...LEASE_BUGS,
+  ...OVERLAP_BUGS,
   {
     name: "lease-outlasts-the-arbitrator",
     file: "qdevice/client.ts",
@@ -309,8 +311,8 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "time-runs-in-the-queue",
-    file: "controller/ready-queue.ts",
-    from: "Math.max(1, this.#jobLimit(node))",
+    file: "controller/slots.ts",
+    from: "Math.max(1, this.#throttledLimit(node))",
     to: "Infinity",
     also: [
       { file: "executor/executor.ts", from: "if (transitionKeys.length > 0)", to: "if (false)" },

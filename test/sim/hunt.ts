@@ -35,6 +35,8 @@ export interface Bug extends Edit {
   equipment?: boolean;
   /** The clusters of `muster init` show it. */
   init?: boolean;
+  /** Only a cluster with `independent-recovery` can show it. */
+  independent?: boolean;
   /** Kinds of faults that reach it, where all of them together would seldom meet; absent: all. */
   kinds?: readonly string[];
 }
@@ -89,6 +91,7 @@ function command(bug: Bug, first: string, count: string): string[] {
   if (bug.disks === true) words.push("--disks");
   if (bug.powerCheck === true) words.push("--power-check");
   if (bug.equipment === true) words.push("--equipment");
+  if (bug.independent === true) words.push("--independent");
   if (bug.init === true) words.push("--init");
   else words.push("--storm", bug.packets ? "whole" : "model");
   return ["test/sim/sim.ts", "--from", first, "--seeds", count, ...words];

@@ -49,8 +49,8 @@ export const LEASE_BUGS: readonly Bug[] = [
   {
     name: "stop-waits-for-a-lost-node",
     file: "controller/bootstrap.ts",
-    from: "withoutLostServices(limited)",
-    to: "limited",
+    from: "withoutLostServices(marked)",
+    to: "marked",
     test: [LEASE, "a restart of the switch resets only"],
   },
   {

@@ -8,6 +8,7 @@
  * `--all-modes` for each of these in turn, by the seed,
  * `--clients` for hung services and lost service networks, judged by what a client gets,
  * `--init` or `--devices` for only the clusters that `muster init` builds, or only those with fence devices,
+ * `--independent` for only clusters with `independent-recovery`,
  * `--uneven-scheduler` for scheduler runs of varying length;
  * a seed with other faults: `--seed N --script FILE`;
  * or one told in a folder: `npm run sim -- --scenario NAME | all [--rewrite]`. See README.md here.
@@ -53,6 +54,7 @@ const { values } = parseArgs({
     clients: { type: "boolean", default: false },
     devices: { type: "boolean", default: false },
     init: { type: "boolean", default: false },
+    independent: { type: "boolean", default: false },
     "all-modes": { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
     log: { type: "boolean", default: false },
@@ -96,11 +98,18 @@ function isOfInit(seed: number): boolean {
   return values.init || (seed % 4 < 2 && !others.some((option) => values[option]));
 }
 
+/** Most clusters of `muster init`, and half of the others. Storms keep their seeds, unless they are asked. */
+function isIndependent(seed: number): boolean {
+  if (values.independent || values.storm !== undefined) return values.independent;
+  return isOfInit(seed) ? seed % 16 < 12 : seed % 8 >= 4;
+}
+
 function optionsOf(seed: number): RunOptions {
   const { storm, script, faults, nodes, kinds } = values;
   return {
     seed,
     init: isOfInit(seed),
+    independent: isIndependent(seed),
     qdevice: hasMode("qdevice", seed),
     powerCheck: hasMode("power-check", seed),
     unevenScheduler: values["uneven-scheduler"],

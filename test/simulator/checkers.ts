@@ -12,7 +12,9 @@ import { HistoryWatch } from "./history-watch.ts";
 import { Limits } from "./limits.ts";
 import { watchLosses } from "./loss-watch.ts";
 import type { Machine } from "./machine.ts";
+import { watchNotices } from "./notice-watch.ts";
 import { OperationWatch } from "./operation-watch.ts";
+import { OverlapWatch } from "./overlap-watch.ts";
 import { FORGETTING_MS, watchParameters } from "./parameter-watch.ts";
 import { VoteWatch } from "./qdevice/vote-watch.ts";
 import { QuorumWatch } from "./quorum-watch.ts";
@@ -70,6 +72,8 @@ export class Checkers {
     this.#quorum = new QuorumWatch(cluster, fail);
     this.#fencing = new FencingWatch(cluster, fail);
     this.#operations = new OperationWatch(cluster, fail);
+    new OverlapWatch(cluster, fail).watch();
+    watchNotices(cluster, fail);
     watchLosses(cluster, fail);
     watchParameters(cluster, fail);
     if (cluster.isOfInit) {

@@ -7,6 +7,7 @@ import type {
   LocalRequest,
 } from "../../internal/node/mod.ts";
 import { IDLE_NOTE } from "../../internal/node/mod.ts";
+import type { Element } from "../../internal/xml/mod.ts";
 import { Devices } from "./devices.ts";
 import { EventQueue } from "./event-queue.ts";
 import { Machine, type MachineContext } from "./machine.ts";
@@ -89,6 +90,10 @@ export class SimulatedCluster {
   readonly onNote: ((who: string, text: string) => void)[] = [];
   /** Told of each event that an engine records. */
   readonly onEvent: ((event: ClusterEvent) => void)[] = [];
+  /** Told of each input of a scheduler. */
+  readonly onScheduled: ((cib: Element) => void)[] = [];
+  /** How many faults have been injected. */
+  faultsStruck = 0;
   /** Told before a watchdog resets its machine. */
   readonly onReset: ((machine: Machine) => void)[] = [];
   /** Told when an engine has ended for good, as one does that hears of its own fencing. */
@@ -160,7 +165,8 @@ export class SimulatedCluster {
         for (const tell of this.onGaveUp) tell(machine);
       },
       defect: (machine, error) => this.#defect(`engine of ${machine.name}`, error),
-      scheduled: ({ clockMs }) => {
+      scheduled: ({ clockMs }, cib) => {
+        for (const tell of this.onScheduled) tell(cib);
         this.schedulerRuns += 1;
         this.lastDecision = { atMs: queue.nowMs, clockMs };
       },
@@ -205,6 +211,7 @@ export class SimulatedCluster {
 
   /** One line of the log: simulated second, who, what kind, and the text. */
   note(who: string, kind: string, text: string): void {
+    if (kind === "fault") this.faultsStruck += 1;
     const at = (this.elapsedMs / 1000).toFixed(3).padStart(9);
     this.log.push(`${at} ${who.padEnd(7)} ${kind.padEnd(7)} ${text}`);
     for (const tell of this.onNote) tell(who, text);

@@ -73,6 +73,14 @@ const SITE =
   ) +
   "</group>";
 
+/** These stop nothing, but decide which operations may overlap. */
+const WEAK_TIES = [
+  '<rsc_order id="o4" first="p-clone" first-action="promote" then="u2" then-action="start" kind="Optional"/>',
+  '<rsc_order id="o5" first="g" then="d1" kind="Optional"/>',
+  '<rsc_order id="o6" first="u2" then="u1" kind="Serialize"/>',
+  '<rsc_colocation id="c3" rsc="u1" with-rsc="d1" score="-20"/>',
+];
+
 export interface Configuration {
   resources: string;
   constraints: string;
@@ -106,7 +114,11 @@ function votingNode(random: SeededRandom, nodes: string[]): string {
 export function randomConfiguration(
   random: SeededRandom,
   nodes: string[],
-  { init, disks }: { init?: Watchdogs | undefined; disks?: number },
+  {
+    init,
+    disks,
+    independent,
+  }: { init?: Watchdogs | undefined; disks?: number; independent?: boolean },
 ): Configuration {
   const sometimes = (): boolean => random.between(0, 2) === 0;
   const first =
@@ -117,7 +129,7 @@ export function randomConfiguration(
     ? { "migration-threshold": "2", "failure-timeout": "60s" }
     : {};
   const promotable =
-    `<clone id="p-clone">${meta("p-clone", { promotable: "true", notify: String(sometimes()) })}` +
+    `<clone id="p-clone">${meta("p-clone", { promotable: "true", notify: String(sometimes() || independent === true) })}` +
     primitive(
       "p",
       monitor("p", "7s", "Promoted") + monitor("p", "11s", "Unpromoted"),
@@ -153,6 +165,10 @@ export function randomConfiguration(
   const stickiness = sometimes() ? STICKY : {};
   if (init !== undefined && sometimes()) rules.push('<rsc_order id="o3" first="u1" then="d3"/>');
   if (init !== undefined && nodes.length > 2 && sometimes()) rules.push(votingNode(random, nodes));
+  if (independent === true) {
+    options["independent-recovery"] = "true";
+    rules.push(...WEAK_TIES.filter(sometimes));
+  }
   return {
     resources:
       `<resources>${first}${primitive("d1", monitor("d1"), meta("d1", stickiness))}` +

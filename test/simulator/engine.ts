@@ -276,7 +276,7 @@ export class Engine {
 
   /** The scheduler is pure, so it may run at once; its result is there when its thread is done. */
   #schedule(run: number, cib: Element): void {
-    this.#context.scheduled(this.#machine);
+    this.#context.scheduled(this.#machine, cib);
     const graph = this.#graphOf(cib);
     const error = graph === null ? "the scheduler failed" : null;
     this.#context.queue.after(this.#machine.schedulerMs() + this.#machine.schedulerLagMs, () =>
@@ -298,7 +298,7 @@ export class Engine {
       const upgraded = upgradeCib(cib);
       if (!upgraded.ok) throw new Error(upgraded.error.message);
       const now = localTime(this.#machine.clockMs, timeZone(this.#context.zone));
-      const result = schedule(upgraded.value, { ...now, rules: "muster" });
+      const result = schedule(upgraded.value, { ...now, rules: "muster", namesTiedSets: true });
       for (const { kind, text } of result.violations()) {
         // Order constraints can close a cycle that no scheduler could avoid.
         if (kind !== "cycle" || cib.descendants("rsc_order").length === 0)

@@ -1,5 +1,5 @@
 import { RESOURCES } from "./configuration.ts";
-import { MOMENTS } from "./moments.ts";
+import { BESIDE_SLOW_OPERATION, MOMENTS } from "./moments.ts";
 import { POWER_FAULTS } from "./power-faults.ts";
 import { DEVICE_FAULTS } from "./qdevice/faults.ts";
 import type { SeededRandom } from "./random.ts";
@@ -195,6 +195,8 @@ export function drawFaults(
     powerCheck?: boolean;
     /** It fences by watchdog: more than half of the faults concern that, or its health checks. */
     init?: boolean;
+    /** It has `independent-recovery`: about a third of the faults come beside a slow operation. */
+    independent?: boolean;
   },
 ): Step[] {
   const { low, high } = options.pace;
@@ -206,9 +208,11 @@ export function drawFaults(
     options.init === true
       ? Array.from({ length: 5 }, () => [...WATCHDOG_FAULTS, ...SERVICE_FAULTS])
       : [];
-  const kinds = [FAULTS, ...ofDevice, ...ofDisks, ...ofPower, ...ofInit]
-    .flat()
-    .filter((fault) => (packets || fault.packets !== true) && (only?.includes(fault.name) ?? true));
+  const usual = [FAULTS, ...ofDevice, ...ofDisks, ...ofPower, ...ofInit].flat();
+  const length = options.independent === true ? usual.length / 2 : 0;
+  const kinds = [...usual, ...Array.from({ length }, () => BESIDE_SLOW_OPERATION)].filter(
+    (fault) => (packets || fault.packets !== true) && (only?.includes(fault.name) ?? true),
+  );
   if (kinds.length === 0) throw new Error(`no such kind of fault: ${only?.join(", ")}`);
   const steps: Step[] = [];
   let atMs = options.fromMs;

@@ -49,7 +49,7 @@ export interface MachineContext {
   /** That node's ring is told to end. */
   expel(nodeId: number): void;
   /** A machine's scheduler runs. */
-  scheduled(machine: Machine): void;
+  scheduled(machine: Machine, cib: Element): void;
   /** Our code threw an error in a machine's engine. */
   defect(machine: Machine, error: unknown): void;
   /** A machine's engine left in order. */

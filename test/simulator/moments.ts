@@ -1,5 +1,5 @@
 /** An administrator does the ordinary next thing at the worst moment. */
-import { BLOCKING } from "./configuration.ts";
+import { BLOCKING, RESOURCES } from "./configuration.ts";
 import { ADDRESS } from "./parameter-watch.ts";
 import type { SeededRandom } from "./random.ts";
 import type { Draw, Drawn, Fault } from "./troubles.ts";
@@ -94,6 +94,41 @@ const newAddress: Draw = (r) => [
     r.between(10, 20_000),
   ],
 ];
+
+/** An operation takes nearly its timeout, and meanwhile something else happens. */
+const besideSlowOperation: Draw = (r, nodes) => {
+  const resource = r.pick(["d1", "d2", "u1", "g1", "g2", "c", "p", "p", "p"]);
+  const action = r.pick([
+    "start",
+    "stop",
+    ...(resource === "p" ? ["promote", "demote", "notify"] : []),
+  ]);
+  const [other, node] = [r.pick(RESOURCES), r.pick(nodes)];
+  const meanwhile = r.pick([
+    `kill-resource ${other}`,
+    `kill-resource ${other}`,
+    `meta ${other} target-role Stopped`,
+    `ban ${r.pick(["d1", "d2", "d3"])} ${node}`,
+    `standby ${node}`,
+    `shut-down ${node}`,
+    `power-off ${node}`,
+    `power-off ${node}`,
+    `fence ${node}`,
+    `cleanup ${other} all`,
+  ]);
+  const forMs = r.between(25_000, 60_000);
+  return [
+    [`agent */${resource}/${action} takes=${r.between(8_000, 19_000)}`, forMs],
+    [`during ${resource}/${action}+${r.between(1, 3_000)} ${meanwhile}`, forMs],
+    [`kill-resource ${resource}`, null],
+  ];
+};
+
+/** For clusters with `independent-recovery`. */
+export const BESIDE_SLOW_OPERATION: Fault = {
+  name: "beside-a-slow-operation",
+  draw: besideSlowOperation,
+};
 
 export const MOMENTS: readonly Fault[] = [
   { name: "blocked-stop", draw: blockedStop },

@@ -42,7 +42,7 @@ export class OperationWatch {
     if (action === "monitor" && Number(meta("interval")) > 0) this.#monitored(deed);
     if (!CHANGING.has(action) || rc === 0) return;
     const what = `${action} of ${resource} on ${node}`;
-    if (rc === null) this.#began.set(`${node}/${resource}`, this.#members());
+    if (rc === null) this.#began.set(`${node}/${resource}`, steadyMembers(this.#cluster));
     else if (rc === KILLED) this.#fail(`${what} was ended by something else than its timeout`);
     else {
       this.#owe(this.#unrecorded, deed, RECORD_MS, `the failed ${what} was never recorded`);
@@ -58,7 +58,7 @@ export class OperationWatch {
     if (rc === null || rc === KILLED) return;
     if (rc === 0 || rc === PROMOTED) this.#healthy.add(key);
     else if (this.#healthy.delete(key) && this.#cluster.machine(node).engine !== null) {
-      this.#began.set(key, this.#members());
+      this.#began.set(key, steadyMembers(this.#cluster));
       const complaint = `the failed monitor of ${resource} on ${node} was never recorded`;
       this.#owe(this.#unrecorded, deed, RECORD_MS, complaint);
     }
@@ -77,7 +77,7 @@ export class OperationWatch {
     const members = this.#began.get(`${deed.node}/${deed.resource}`) ?? null;
     const dueMs = deed.atMs + leftMs;
     const collect = (): void => {
-      if (members === null || members !== this.#members()) debts.delete(deed);
+      if (members === null || members !== steadyMembers(this.#cluster)) debts.delete(deed);
       if (!debts.has(deed)) return;
       if (cluster.queue.nowMs < dueMs && !cluster.settled())
         cluster.queue.after(RECORD_MS, collect);
@@ -86,19 +86,18 @@ export class OperationWatch {
     debts.add(deed);
     cluster.queue.after(RECORD_MS, collect);
   }
+}
 
-  /** A text that stays the same while the same engines work together; null when they do not now. */
-  #members(): string | null {
-    const { machines, ring } = this.#cluster;
-    const running = machines.filter((machine) => machine.engine !== null);
-    const together = running.every(
-      ({ nodeId, engine }) =>
-        engine!.node.synced && !engine!.paused && ring.reaches(nodeId, running[0]!.nodeId),
-    );
-    if (!together || ring.rough || ring.forming) return null;
-    const lives = running.map(({ name, engine, resumedMs }) => [name, engine!.pid, resumedMs]);
-    return `${ring.changes} ${lives.join(" ")}`;
-  }
+/** A text that stays the same while the same engines work together; null when they do not now. */
+export function steadyMembers({ machines, ring }: SimulatedCluster): string | null {
+  const running = machines.filter((machine) => machine.engine !== null);
+  const together = running.every(
+    ({ nodeId, engine }) =>
+      engine!.node.synced && !engine!.paused && ring.reaches(nodeId, running[0]!.nodeId),
+  );
+  if (!together || ring.rough || ring.forming) return null;
+  const lives = running.map(({ name, engine, resumedMs }) => [name, engine!.pid, resumedMs]);
+  return `${ring.changes} ${lives.join(" ")}`;
 }
 
 function recorded(cib: Element, { node, resource, action }: Deed): boolean {

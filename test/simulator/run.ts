@@ -46,6 +46,8 @@ export interface RunOptions {
   storm?: "whole" | "model";
   /** The cluster that `muster init` builds, with 2 to 12 nodes, always on the whole ring. */
   init?: boolean;
+  /** It has the property `independent-recovery`, more constraints, and more slow operations. */
+  independent?: boolean;
   /** Two nodes with a quorum device, whose algorithm the seed picks, always on the whole ring. */
   qdevice?: boolean;
   /** The cluster fences through one to three SBD disks; it then has 2 to 4 nodes. */
@@ -135,6 +137,7 @@ class Run {
       options.script?.packets ??
       (qdevice || init || (storm === undefined ? pace.packets : storm === "whole"));
     const sbd = options.disks === true && { disks: random.pick([1, 1, 2, 3, 3]), watchdogMs: null };
+    const independent = options.independent === true;
     const powerCheck = options.powerCheck === true;
     const head = {
       seed,
@@ -153,7 +156,11 @@ class Run {
     }
     if (qdevice || options.unevenScheduler === true) varyScheduler(this.#cluster, seed);
     const names = this.#cluster.machines.map((machine) => machine.name);
-    this.#configuration = randomConfiguration(random, names, { ...head, ...options.script });
+    this.#configuration = randomConfiguration(random, names, {
+      ...head,
+      ...options.script,
+      independent,
+    });
     this.#admin = new Administrator(this.#cluster, random);
     const faults = {
       count,
@@ -164,6 +171,7 @@ class Run {
       disks: sbd !== false,
       powerCheck,
       init,
+      independent,
       only: options.kinds ?? null,
     };
     const steps = drawFaults(random, names, faults);

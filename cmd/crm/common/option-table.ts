@@ -56,6 +56,7 @@ const OPTIONS_BY_DAEMON: Record<string, readonly string[]> = {
     "transition-delay",
     "stonith-watchdog-timeout",
     "watchdog-lease",
+    "independent-recovery",
     "stonith-max-attempts",
     "load-threshold",
     "node-action-limit",

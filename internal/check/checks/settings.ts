@@ -11,6 +11,7 @@ import {
   configuredOps,
   parseRole,
   Role,
+  Ties,
   type WorkingSet,
 } from "../../scheduler/mod.ts";
 import { monitorAddition } from "../../status/mod.ts";
@@ -46,6 +47,20 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
         text: say("no-stickiness.text", { resources: nameList(resources) }),
         command: ["resource", "defaults", "update", "resource-stickiness=100"],
       };
+    },
+  },
+  {
+    id: "recovery-waits",
+    title: "unrelated services in a cluster without `independent-recovery`",
+    basis: "computed",
+    severity: "notice",
+    *find(cluster) {
+      if (cluster.working.properties.get("independent-recovery")) return;
+      const ties = new Ties(cluster.working);
+      if (new Set(applications(cluster).map(({ resource }) => ties.setOf(resource))).size < 2)
+        return;
+      const command = ["property", "set", "independent-recovery=true"];
+      yield { text: say("recovery-waits.text"), command };
     },
   },
   {

@@ -188,6 +188,15 @@ export const CLUSTER_OPTIONS = [
       "measured time, and stonith-watchdog-timeout applies to the others. Pacemaker lacks this option.",
   },
   {
+    name: "independent-recovery",
+    ...no,
+    own: true,
+    short: "Recover a service without waiting for the slow operations of unrelated ones",
+    long:
+      "Resources that a group, a clone or a constraint ties together still wait for each other. " +
+      "Pacemaker lacks this option.",
+  },
+  {
     name: "stonith-max-attempts",
     newName: "fencing-max-attempts",
     ...positive(score("10")),

@@ -31,6 +31,7 @@ export class ControllerAdapter {
       haveWatchdog: options.watchdog !== null,
       lastEngineLeftServices: options.lastEngineLeftServices,
       jobLimit: (node) => parts.jobLimits.of(node),
+      fullJobLimit: () => parts.jobLimits.most,
     });
   }
 
@@ -73,6 +74,7 @@ export class ControllerAdapter {
           quorumLost: effect.quorumLost || stopsAll,
           stopsAll,
           pendingMs: this.#parts.lease.lapse.pendingMs,
+          unannounced: effect.unannounced,
         };
         return effects.emit({
           type: "schedule",

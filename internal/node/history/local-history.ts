@@ -5,6 +5,7 @@ import {
   isUnbegun,
   lastOperation,
   markFollowed,
+  RECOVERED_FROM,
   stepDownOf,
   UNDEMOTED,
   UNPROBED,
@@ -151,6 +152,7 @@ export class LocalHistory {
     this.#failedStops.follow(told);
     if (told.task === "stop" && entries.some(({ id }) => id === failureId(told.resource)))
       this.#failedStops.mark(told.resource, lastResult(known, told.resource), entries);
+    markRecovery(known, told.resource, entries);
     for (const entry of entries) {
       this.#erasures.delete(entry.id);
       if (this.#inherited.delete(entry.id)) entry.set("cancelled", "");
@@ -284,6 +286,23 @@ function remember<Note>(notes: Map<string, Note>, id: string, note: Note): void 
 function lastResult({ before, entries }: KnownResource, resource: string): Element | undefined {
   const last = operationKey(resource, "last", 0);
   return before.get(last) ?? entries.get(last);
+}
+
+/**
+ * A start or promotion after a failure shows the scheduler that the failure is over. The next operation takes
+ * its entry, so it has to tell that too. Otherwise a planned demotion would look like the recovery's first step.
+ */
+function markRecovery(known: KnownResource, resource: string, entries: Element[]): void {
+  const failure = known.entries.get(failureId(resource));
+  const before = lastResult(known, resource);
+  const next = entries.find(({ id }) => id === before?.id);
+  if (failure === undefined || before === undefined || next === undefined) return;
+  const callId = String(callIdOf(failure));
+  const hasRecovered =
+    ["start", "promote"].includes(before.get("operation") ?? "") &&
+    before.get("rc-code") === String(Ocf.ok) &&
+    callIdOf(before) > callIdOf(failure);
+  if (hasRecovered || before.get(RECOVERED_FROM) === callId) next.set(RECOVERED_FROM, callId);
 }
 
 export function failureId(resource: string): string {

@@ -19,9 +19,12 @@ export function unpackConstraints(ws: WorkingSet): void {
       case "rsc_colocation":
         unpackColocation(ws, xml);
         break;
-      case "rsc_order":
+      case "rsc_order": {
+        const before = ws.orderings.length;
         unpackOrdering(ws, xml);
+        ws.orders.push({ id: xml.id, orderings: ws.orderings.slice(before) });
         break;
+      }
       case "rsc_ticket":
         unpackTicketConstraint(ws, xml);
         break;

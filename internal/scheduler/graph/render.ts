@@ -3,6 +3,7 @@ import { barredNode } from "../assign/barred-nodes.ts";
 import type { WorkingSet } from "../model/working-set.ts";
 import { writeAction } from "./element.ts";
 import type { Synapse } from "./graph.ts";
+import { TiedSetWriter } from "./tied-sets.ts";
 import { type GraphWriter, TextWriter, TreeWriter } from "./writer.ts";
 
 /** Bytes of a piece of text, about. */
@@ -18,11 +19,12 @@ export function* graphText(
   pretty: boolean,
 ): Generator<Uint8Array> {
   const writer = new TextWriter(pretty, PIECE * 2);
-  writeHead(ws, writer);
+  const sets = writeHead(ws, writer);
   for (let i = 0; i < synapses.length; i++) {
-    writeSynapse(ws, writer, synapses[i]!, i);
+    writeSynapse(ws, writer, synapses[i]!, i, sets);
     if (writer.length >= PIECE) yield writer.take();
   }
+  sets?.writeSets(writer);
   writer.close();
   yield writer.take();
 }
@@ -30,12 +32,14 @@ export function* graphText(
 /** The graph as a tree. */
 export function graphElement(ws: WorkingSet, synapses: readonly Synapse[]): Element {
   const writer = new TreeWriter();
-  writeHead(ws, writer);
-  for (let i = 0; i < synapses.length; i++) writeSynapse(ws, writer, synapses[i]!, i);
+  const sets = writeHead(ws, writer);
+  for (let i = 0; i < synapses.length; i++) writeSynapse(ws, writer, synapses[i]!, i, sets);
+  sets?.writeSets(writer);
   return writer.root!;
 }
 
-function writeHead(ws: WorkingSet, writer: GraphWriter): void {
+/** Gives the writer of the tied sets, if the graph is to name them. */
+function writeHead(ws: WorkingSet, writer: GraphWriter): TiedSetWriter | null {
   const config = ws.config;
   writer.open("transition_graph");
   writer.set("cluster-delay", config.clusterDelay);
@@ -49,14 +53,24 @@ function writeHead(ws: WorkingSet, writer: GraphWriter): void {
   if (ws.interim) writer.set("interim", "true");
   const barred = barredNode(ws);
   if (barred !== null) writer.set("barred-node", barred.id);
+  if (!ws.options.namesTiedSets || !ws.properties.get("independent-recovery")) return null;
+  writer.set("tied-sets", "true");
+  return new TiedSetWriter(ws);
 }
 
-function writeSynapse(ws: WorkingSet, writer: GraphWriter, synapse: Synapse, id: number): void {
+function writeSynapse(
+  ws: WorkingSet,
+  writer: GraphWriter,
+  synapse: Synapse,
+  id: number,
+  sets: TiedSetWriter | null,
+): void {
   const { action, inputs, maintenance } = synapse;
   writer.open("synapse");
   writer.set("id", String(id));
   const priority = Math.max(action.resource?.priority ?? 0, action.priority);
   if (priority > 0) writer.set("priority", String(priority));
+  sets?.markSynapse(writer, action);
   writer.open("action_set");
   writeAction(ws, writer, action, maintenance);
   writer.close();

@@ -28,6 +28,8 @@ export interface ScheduleOptions {
   explain?: boolean;
   /** The input may be stripped of private parameters: a change of those alone is passed over. */
   sanitized?: boolean;
+  /** With the property `independent-recovery`, the graph names the tied sets. Only the DC needs them. */
+  namesTiedSets?: boolean;
 }
 
 /** Something to be told about the configuration. `log`, `log-error`: what no error or warning of it is. */
@@ -145,6 +147,8 @@ export class WorkingSet {
   locations: LocationConstraint[] = [];
   colocations: Colocation[] = [];
   orderings: Ordering[] = [];
+  /** The order constraints, each with the orderings that it has given. */
+  readonly orders: { id: string; orderings: Ordering[] }[] = [];
 
   /** Every action, oldest first. */
   actions: Action[] = [];

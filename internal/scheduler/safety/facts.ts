@@ -14,6 +14,7 @@ import {
   lastOperation,
   MAY_RUN,
   OWN_PROBE,
+  RECOVERED_FROM,
   stepDownOf,
   wasPromoted,
 } from "../../cib/mod.ts";
@@ -101,6 +102,16 @@ export function stepDownUnderWay(
   { xml }: HistoryOp,
 ): "stop" | "demote" | undefined {
   return ws.corrects.operationsUnderWay ? stepDownOf(xml) : undefined;
+}
+
+/** Whether this operation has taken the entry of a start or promotion that made up for the failure. */
+export function followsRecovery(
+  ws: WorkingSet,
+  { xml }: HistoryOp,
+  failure: Element | null,
+): boolean {
+  if (!ws.corrects.recoveredFailure || failure === null || !xml.has(RECOVERED_FROM)) return false;
+  return xml.get(RECOVERED_FROM) === failure.get("call-id");
 }
 
 /** The `on-fail` that an operation had when it ran, where the configuration cannot tell it any more. */

@@ -6,7 +6,7 @@ import type { Node } from "../model/node.ts";
 import type { Resource } from "../model/resource.ts";
 import { resourceLocation } from "../model/score-tables.ts";
 import type { WorkingSet } from "../model/working-set.ts";
-import { wasUnstartable } from "../safety/facts.ts";
+import { followsRecovery, wasUnstartable } from "../safety/facts.ts";
 import { checkExpiry, isUnfinishedStop } from "./expiry.ts";
 import { barTarget, isFailedHandover } from "./failed-handover.ts";
 import { type HistoryOp, type HistoryState, readOp, wholeNumber } from "./history-op.ts";
@@ -50,6 +50,7 @@ export function applyOperation(
     return;
   }
   if (ws.corrects.migrationAge && replacesRecovery(op, state)) clearPastFailure(resource, state);
+  if (followsRecovery(ws, op, state.lastFailure)) clearPastFailure(resource, state);
   if (op.status === Status.pending) processPending(ws, op, state);
   else if (op.status === Status.done) updateState(ws, op, op.rc, state);
   noteStepDown(ws, op);

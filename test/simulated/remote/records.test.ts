@@ -2,6 +2,8 @@ import { expect, test } from "bun:test";
 import { ActionRunner } from "../../../internal/controller/dc-actions.ts";
 import type { DcEffect, DcOptions } from "../../../internal/controller/dc-types.ts";
 import { readGraph, Transition } from "../../../internal/controller/mod.ts";
+import { Slots } from "../../../internal/controller/slots.ts";
+import { Transitions } from "../../../internal/controller/transitions.ts";
 import { Executor } from "../../../internal/executor/mod.ts";
 import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { running, service, settle, status } from "../clusters.ts";
@@ -40,7 +42,11 @@ test("its unfencing is recorded as that of a remote node: no other would be writ
   const { effects, runner, view } = started(`<crm_event id="1" operation="stonith" on_node="r1">
     <attributes CRM_meta_stonith_action="on" CRM_meta_digests_all="x"/></crm_event>`);
   runner.onFenced("r1", "on", [], view);
-  runner.onFenceReply({ requestId: "controller:1:1", ok: true, reason: "" }, null, view);
+  runner.onFenceReply(
+    { requestId: "controller:1:1", ok: true, reason: "" },
+    new Transitions({} as DcOptions, () => {}),
+    view,
+  );
   expect(effects.filter(({ type }) => type === "set-attribute")).toMatchObject([
     { name: "#node-unfenced", remote: true },
     { name: "#digests-all", remote: true },
@@ -96,7 +102,7 @@ test("waiting for one that is off keeps no service from starting", () => {
     operationLimit: 1,
     env: {},
   });
-  const effects = new Transition(1, graph, () => 1).next().flatMap((action) => {
+  const effects = new Transition(1, graph, new Slots(() => 1)).next().flatMap((action) => {
     const agent = action.resource!;
     const request = {
       ...action,

@@ -30,7 +30,14 @@ export function place(resource: string, node: string): string {
   return `<rsc_location id="place-${resource}" rsc="${resource}" node="${node}" score="100"/>`;
 }
 
-export function remoteCib(members: string[], reconnectInterval: string): string {
+export function remoteCib(
+  members: string[],
+  reconnectInterval: string,
+  isIndependent = false,
+): string {
+  const options = isIndependent
+    ? `<cluster_property_set id="own">${nvpair("own", "independent-recovery", "true")}</cluster_property_set>`
+    : "";
   const targets = parameter("fence", "pcmk_host_list", [...members, ...REMOTES].join(" "));
   const roles = monitor(PROMOTABLE, "7s", "Promoted") + monitor(PROMOTABLE, "11s", "Unpromoted");
   const resources = [
@@ -57,7 +64,7 @@ export function remoteCib(members: string[], reconnectInterval: string): string 
   ];
   return (
     '<cib crm_feature_set="3.20.0" validate-with="pacemaker-4.0" epoch="1" num_updates="0" admin_epoch="0">' +
-    `<configuration><crm_config/><nodes/><resources>${resources.join("")}</resources>` +
+    `<configuration><crm_config>${options}</crm_config><nodes/><resources>${resources.join("")}</resources>` +
     `<constraints>${places.join("")}</constraints></configuration><status/></cib>`
   );
 }

@@ -1,5 +1,5 @@
 /** Bursts of random faults on a {@link Site}; after each, all has to come right. */
-import { GUESTS, PROMOTABLE, REMOTES, SERVICES } from "./configuration.ts";
+import { GUESTS, MEMBERS, PROMOTABLE, REMOTES, remoteCib, SERVICES } from "./configuration.ts";
 import {
   ambush,
   enableAll,
@@ -23,7 +23,7 @@ const ABSENT_EVERY = 7;
 
 /** What went wrong stands in `world.violations`. */
 export function simulateRemotes(seed: number, bursts: number): Site {
-  const site = new Site(seed);
+  const site = new Site(seed, remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0", seed % 3 === 2));
   site.world.agentsReload = true;
   const absent = seed % ABSENT_EVERY === 0 ? site.remotes.slice(0, 1) : [];
   for (const remote of absent) {

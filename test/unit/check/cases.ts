@@ -101,7 +101,7 @@ export function inputOf(given: Case) {
   let cib = paperCluster({
     resources: (given.resources ?? service("web")) + device,
     constraints: given.constraints ?? "",
-    properties: given.properties ?? "stonith-enabled=true",
+    properties: given.properties ?? "stonith-enabled=true independent-recovery=true",
     defaults: given.defaults ?? "resource-stickiness=100",
     node: () => given.node?.replaceAll("ID", `u${sets++}`) ?? "",
   });
@@ -241,6 +241,10 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["address-loopback", { conf: (text) => text.replace("10.0.0.2", "127.0.1.1") }],
   ["paf-at-boot", { resources: typed("db", "pgsqlms") }, "cluster disable"],
+  [
+    "recovery-waits",
+    { resources: service("web") + service("mail"), properties: "stonith-enabled=true" },
+  ],
   ["failures-never-expire", { defaults: "migration-threshold=3" }],
   ["storage-elsewhere", { resources: mount + database }],
   ["storage-elsewhere", { resources: mount + service("web"), constraints: order("fs", "web") }],

@@ -17,6 +17,7 @@ const example = (name: string) =>
 
 /** The stickiness and the alert of install.md. */
 const INSTALL = `
+properties: {independent-recovery: true}
 resource-defaults: {resource-stickiness: 100}
 alerts: {notify: {path: "muster:incidents"}}`;
 const MONITOR = "operations: [{name: monitor, interval: 30s}]";

@@ -28,6 +28,7 @@ const TESTED = {
     node-health-yellow node-health-red`,
   "unit/fencer/watchdog.test.ts": `stonith-watchdog-timeout`,
   "simulated/fencing/watchdog-lease.test.ts": `watchdog-lease`,
+  "simulated/operations/independent-recovery.test.ts": `independent-recovery`,
   "simulated/fencing/even-split.test.ts": `priority-fencing-delay`,
   "simulated/membership/members.test.ts": `node-pending-timeout`,
   "simulated/operations/job-limits.test.ts": `load-threshold node-action-limit`,

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "bun:test";
 import { electDc, readGraph, Transition } from "../../../internal/controller/mod.ts";
+import { Slots } from "../../../internal/controller/slots.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 /** `3<1,2` is an action 3 that waits for 1 and 2; `!` before it gives its synapse priority 10. */
@@ -79,7 +80,7 @@ describe("walking a transition", () => {
       `<transition_graph ${attributes}>${synapses.join("")}</transition_graph>`,
     );
     if (!parsed.ok) throw new Error(parsed.error.message);
-    return new Transition(1, readGraph(parsed.value), () => jobs);
+    return new Transition(1, readGraph(parsed.value), new Slots(() => jobs));
   }
 
   test("a full node holds up no other; a remote node's work counts for its router", () => {

@@ -1,0 +1,132 @@
+import { INFINITY_SCORE, withoutInstance } from "../base/mod.ts";
+import type { DcEffect, DcOptions } from "./dc-types.ts";
+import type { Graph } from "./graph.ts";
+import { Slots } from "./slots.ts";
+import type { SuppressedActions } from "./suppressed.ts";
+import { Transition } from "./transition.ts";
+import { parseTransitionKey } from "./transition-key.ts";
+import { type Busy, busyWith, concernsWholeNode, withheldFrom, without } from "./withhold.ts";
+
+/** Most actions end within this time, and a decision that waits for them saves one run of the scheduler. */
+const TICK_MS = 500;
+export const TICK_TIMER = "tick";
+
+/** A transition that has not ended. */
+export interface LiveTransition {
+  transition: Transition;
+  suppressed: SuppressedActions;
+  /** How many actions of its graph were left to a later decision, and of which resources. */
+  withheld: { actions: number; resources: ReadonlySet<string> };
+}
+
+/**
+ * The transitions that are under way, oldest first. With the property `independent-recovery` there can be
+ * several, each for other tied sets. Without it, a graph has no sets, and the next decision waits for its end.
+ */
+export class Transitions {
+  readonly #options: DcOptions;
+  readonly #emit: (effect: DcEffect) => void;
+  #live: LiveTransition[] = [];
+  #slots: Slots;
+  #isTicking = false;
+  /** What was busy when the scheduler's last input was taken. */
+  #busyAtInput: Busy = busyWith([]);
+
+  constructor(options: DcOptions, emit: (effect: DcEffect) => void) {
+    this.#options = options;
+    this.#emit = emit;
+    this.#slots = new Slots(options.jobLimit, options.fullJobLimit);
+  }
+
+  get live(): readonly LiveTransition[] {
+    return this.#live;
+  }
+
+  get any(): boolean {
+    return this.#live.length > 0;
+  }
+
+  /** Whether another decision may be taken before they have ended. */
+  get canOverlap(): boolean {
+    return this.#live.every(({ transition }) => transition.graph.hasTiedSets);
+  }
+
+  /** The transition with this number, or with the number in this key. Else the newest, if there is any. */
+  of(numberOrKey: number | string | undefined): Transition | null {
+    const id =
+      typeof numberOrKey === "string" ? parseTransitionKey(numberOrKey)?.transition : numberOrKey;
+    const live = this.#live.find(({ transition }) => transition.id === id) ?? this.#live.at(-1);
+    return live?.transition ?? null;
+  }
+
+  /** Whether the transition with this number also acts for the resource. */
+  covers(id: number | undefined, resource: string): boolean {
+    const live = this.#live.find(({ transition }) => transition.id === id);
+    return live !== undefined && !live.withheld.resources.has(withoutInstance(resource));
+  }
+
+  /** Whether the scheduler may run now. `isWanted`: something has changed since its last input. */
+  isDecisionDue(isWanted: boolean): boolean {
+    const { sets } = this.#busyAtInput;
+    if (!isWanted && sets.size === 0) return false;
+    if (!this.any) return true;
+    if (!this.canOverlap || this.#slots.hasNew) return false;
+    const open = this.#live.flatMap(({ transition }) => transition.open());
+    if (open.some(concernsWholeNode)) return false;
+    // A set that the last decision had to leave out is free again.
+    return isWanted || !sets.isSubsetOf(new Set(open.map(({ set }) => set)));
+  }
+
+  /** The scheduler gets its input. Results that come later are not in it, so their sets stay withheld. */
+  noteInput(): void {
+    this.#busyAtInput = busyWith(this.#live.flatMap(({ transition }) => transition.open()));
+  }
+
+  add(id: number, graph: Graph, suppress: (graph: Graph) => SuppressedActions): void {
+    const withheld = withheldFrom(graph, this.#busyAtInput, this.#options.nodeName);
+    const walked = without(graph, withheld);
+    const sets = new Set(withheld.values().flatMap(({ set }) => (set === null ? [] : [set])));
+    this.#live.push({
+      transition: new Transition(id, walked, this.#slots),
+      suppressed: suppress(walked),
+      withheld: {
+        actions: graph.actions.size - walked.actions.size,
+        resources: new Set(sets.values().flatMap(({ members }) => members)),
+      },
+    });
+  }
+
+  remove(ended: LiveTransition): void {
+    this.#live = this.#live.filter((each) => each !== ended);
+  }
+
+  /** Ends all of them early, apart from `spared`. */
+  abort(reason: string, spared: Transition | null = null): void {
+    for (const { transition } of this.#live) {
+      if (transition === spared) continue;
+      const message = `Transition ${transition.id} aborted: ${reason}`;
+      if (!transition.aborted) this.#emit({ type: "log", level: "info", message });
+      transition.abort(INFINITY_SCORE, reason);
+    }
+  }
+
+  /** To be called after actions have begun. */
+  keepTicking(): void {
+    if (this.#isTicking || !this.#slots.needsTicks || !this.canOverlap) return;
+    this.#isTicking = true;
+    this.#emit({ type: "set-timer", id: TICK_TIMER, delayMs: TICK_MS });
+  }
+
+  tick(): void {
+    this.#isTicking = false;
+    this.#slots.tick();
+  }
+
+  /** This node has become the DC, or has ceased to be. */
+  forget(): void {
+    this.#live = [];
+    this.#slots = new Slots(this.#options.jobLimit, this.#options.fullJobLimit);
+    this.#busyAtInput = busyWith([]);
+    this.#isTicking = false;
+  }
+}

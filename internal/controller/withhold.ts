@@ -1,0 +1,90 @@
+/** Leaves out of a new graph what has to wait for earlier transitions. internal/README.md says why that is safe. */
+
+import {
+  type Graph,
+  isMigration,
+  isOfConnection,
+  nodesOf,
+  type Synapse,
+  type TiedSet,
+} from "./graph.ts";
+
+/** What the earlier transitions have in flight, or may still begin. */
+export interface Busy {
+  sets: ReadonlySet<TiedSet>;
+  /** The members of these sets, as they were when each transition was decided. */
+  resources: ReadonlySet<string>;
+  nodes: ReadonlySet<string>;
+  /** Both ends of the migrations. */
+  migratingNodes: ReadonlySet<string>;
+  /** Some action is for a remote node or a guest. */
+  hasRemoteWork: boolean;
+}
+
+export function busyWith(open: readonly Synapse[]): Busy {
+  const sets = new Set(open.flatMap(({ set }) => set ?? []));
+  const actions = open.flatMap(({ actions }) => actions).filter(({ kind }) => kind === "rsc_op");
+  return {
+    sets,
+    resources: new Set(sets.values().flatMap(({ members }) => members)),
+    nodes: new Set(actions.flatMap(nodesOf)),
+    migratingNodes: new Set(actions.filter(isMigration).flatMap(nodesOf)),
+    hasRemoteWork: actions.some(({ router }) => router !== null),
+  };
+}
+
+/** A fencing, an unfencing or a shutdown, or an operation on a connection or on a guest's machine. */
+export function concernsWholeNode({ isOfRemoteNode, actions }: Synapse): boolean {
+  return isOfRemoteNode || actions.some(({ operation }) => WHOLE_NODE.has(operation));
+}
+
+const WHOLE_NODE = new Set(["stonith", "do_shutdown"]);
+
+/**
+ * The synapses that must not be walked: those of busy sets, and all that waits for them. A set is withheld
+ * whole, so that no clone is left with half of its stops and without their notifications.
+ */
+export function withheldFrom(graph: Graph, busy: Busy, dc: string): Set<Synapse> {
+  if (busy.sets.size === 0) return new Set();
+  if (!graph.hasTiedSets) return new Set(graph.synapses);
+  const bySet = Map.groupBy(graph.synapses, ({ set }) => set);
+  const isBusy = (resource: string): boolean => busy.resources.has(resource);
+  const withheld = new Set([
+    ...[...bySet].flatMap(([set, synapses]) =>
+      set?.members.some(isBusy) || set?.follows.some(isBusy) ? synapses : [],
+    ),
+    ...graph.synapses.filter((each) => concernsWholeNode(each) && waitsForNode(each, busy, dc)),
+  ]);
+  const waiters = Map.groupBy(
+    graph.synapses.flatMap((synapse) => synapse.inputs.map((input) => ({ input, synapse }))),
+    ({ input }) => input,
+  );
+  // The loop also visits what it adds.
+  for (const { set, actions } of withheld) {
+    for (const { id } of actions)
+      for (const { synapse } of waiters.get(id) ?? []) withheld.add(synapse);
+    if (set === null) continue;
+    for (const sibling of bySet.get(set) ?? []) withheld.add(sibling);
+    bySet.delete(set);
+  }
+  return withheld;
+}
+
+function waitsForNode({ isOfRemoteNode, actions }: Synapse, busy: Busy, dc: string): boolean {
+  const { operation, node, downed } = actions[0]!;
+  // A connection carries the work of its node, and guests can be nested.
+  if (isOfConnection(actions[0]!)) return busy.hasRemoteWork;
+  // The end of a guest's machine is a fencing whose notifications nobody keeps.
+  // And only the DC knows what is busy, and which notifications are owed.
+  if (isOfRemoteNode || node === dc) return true;
+  // A migration that loses one of its ends could still start the service at the other.
+  const isFencing = operation === "stonith" && downed.length > 0;
+  return (isFencing ? busy.migratingNodes : busy.nodes).has(node ?? "");
+}
+
+export function without(graph: Graph, withheld: ReadonlySet<Synapse>): Graph {
+  if (withheld.size === 0) return graph;
+  const synapses = graph.synapses.filter((synapse) => !withheld.has(synapse));
+  const actions = synapses.flatMap((synapse) => synapse.actions);
+  return { ...graph, synapses, actions: new Map(actions.map((action) => [action.id, action])) };
+}

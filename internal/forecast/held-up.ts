@@ -1,0 +1,77 @@
+/** Which operation under way keeps the cluster from acting on a resource, and why. */
+
+import { historiesOf, isPending, lastOperation, statesOf } from "../cib/mod.ts";
+import { joined, type Message, say } from "../messages/mod.ts";
+import { type Action, type Resource, type Tie, Ties, type WorkingSet } from "../scheduler/mod.ts";
+import { serviceName } from "./placement.ts";
+
+/** An operation that has begun only now holds nothing up for long. */
+const SLOW_S = 2;
+const CHANGING = /^(start|stop|promote|demote|migrate_to|migrate_from)$/;
+
+export interface HoldUp {
+  resource: string;
+  task: string;
+  node: string;
+  /** From the waiting resource to this one; empty within a group, clone or bundle. Null if nothing ties them. */
+  ties: Tie[] | null;
+}
+
+/**
+ * `working` is that of a decision. Only operations that the history shows as pending are known here,
+ * so a notification, or an operation with `record-pending=false`, is never named.
+ */
+export function holdUps(working: WorkingSet): (resource: Resource) => HoldUp | null {
+  const slow = [...working.resourcesById.values()].filter((each) => isSlow(working, each));
+  if (slow.length === 0) return () => null;
+  const ties = new Ties(working);
+  const due = Map.groupBy(working.actions.filter(isDue), ({ resource }) => ties.setOf(resource!));
+  const waitsForAll = !working.properties.get("independent-recovery");
+  return (resource) => {
+    if (slow.includes(resource) || !resource.actions.some(isDue)) return null;
+    const set = ties.setOf(resource);
+    const within = (members: Resource[]): Resource | undefined =>
+      slow.find((each) => ties.setOf(each) === members);
+    const tied = within(set);
+    if (tied !== undefined) return holdUp(tied, ties.chain(resource, tied));
+    for (const action of due.get(set) ?? []) {
+      for (const { first, kind, id } of ties.awaitedBy(action)) {
+        const earlier = within(ties.setOf(first));
+        if (earlier === undefined) continue;
+        const before = ties.chain(resource, action.resource!);
+        return holdUp(earlier, [...before, { kind, id }, ...ties.chain(first, earlier)]);
+      }
+    }
+    return waitsForAll ? holdUp(slow[0]!, null) : null;
+  };
+}
+
+function holdUp(resource: Resource, ties: Tie[] | null): HoldUp {
+  const { pendingTask, pendingNode } = resource;
+  return { resource: serviceName(resource), task: pendingTask!, node: pendingNode!.name, ties };
+}
+
+function isDue({ resource, task, optional, runnable }: Action): boolean {
+  return resource !== null && CHANGING.test(task) && runnable && !optional;
+}
+
+function isSlow({ cib, nowSeconds }: WorkingSet, resource: Resource): boolean {
+  const { pendingTask, pendingNode, nameInHistory } = resource;
+  if (!pendingNode?.online || !CHANGING.test(pendingTask ?? "")) return false;
+  return statesOf(cib, pendingNode.name)
+    .flatMap((state) => historiesOf(state, nameInHistory))
+    .flatMap((history) => lastOperation(history) ?? [])
+    .some((op) => isPending(op) && nowSeconds - Number(op.get("last-rc-change")) >= SLOW_S);
+}
+
+/** Such as "the start of db on node1 has to end first, because of the order db-then-web". */
+export function holdUpMessage({ ties, ...operation }: HoldUp): Message {
+  if (ties === null) return say("held-up.by-anything", operation);
+  const why = joined(
+    "comma",
+    ties.map(({ kind, id }) => say(`held-up.tie.${kind}`, { id })),
+  );
+  return why === null
+    ? say("held-up.within", operation)
+    : say("held-up.tied", { ...operation, why });
+}

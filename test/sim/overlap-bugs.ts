@@ -1,0 +1,116 @@
+/** Each removes a tie, or a step of "Why transitions may overlap" in internal/README.md. */
+import type { Bug } from "./hunt.ts";
+
+const TESTS = "simulated/operations/independent-recovery";
+const BY_SEEDS = { independent: true, kinds: ["beside-a-slow-operation"], faults: 30 };
+
+export const OVERLAP_BUGS: readonly Bug[] = [
+  {
+    name: "group-does-not-tie",
+    file: "scheduler/ties.ts",
+    from: "const top = resource.top(true);",
+    to: "const top = resource;",
+    test: [TESTS, "wait group"],
+  },
+  {
+    name: "colocation-does-not-tie",
+    file: "scheduler/ties.ts",
+    from: "this.#tie([primary, dependent],",
+    to: "this.#tie([primary],",
+    ...BY_SEEDS,
+    says: "overlaps the tied",
+  },
+  {
+    name: "order-does-not-tie",
+    file: "scheduler/ties.ts",
+    from: "sides.filter((each) => each !== null)",
+    to: "[]",
+    ...BY_SEEDS,
+    says: "overlaps the tied",
+  },
+  {
+    name: "optional-order-does-not-delay",
+    file: "scheduler/ties.ts",
+    from: "this.#follow(firstResource!, thenResource!, task, tie);",
+    to: "",
+    test: [TESTS, "wait optional order"],
+  },
+  {
+    name: "guest-is-not-tied-to-its-machine",
+    file: "scheduler/ties.ts",
+    from: "this.#tie([connection.launcher, connection],",
+    to: "this.#tie([],",
+    test: ["unit/scheduler/ties", "guest"],
+  },
+  {
+    name: "utilization-does-not-tie",
+    file: "scheduler/ties.ts",
+    from: "ws.resources.filter(hasUtilization)",
+    to: "[]",
+    test: ["unit/scheduler/ties", "utilization"],
+  },
+  {
+    name: "attribute-does-not-tie",
+    file: "scheduler/ties.ts",
+    from: "    this.#readAttributes();",
+    to: "",
+    test: [TESTS, "wait attribute"],
+  },
+  {
+    name: "deleted-resource-does-not-tie",
+    file: "scheduler/ties.ts",
+    from: "orphan && actions.some",
+    to: "false && actions.some",
+    test: [TESTS, "wait deleted resource"],
+  },
+  {
+    name: "removed-tie-is-forgotten",
+    file: "controller/withhold.ts",
+    from: "new Set(sets.values().flatMap(({ members }) => members))",
+    to: 'new Set(actions.map(({ resource }) => resource?.id ?? ""))',
+    test: [TESTS, "wait removed constraint"],
+  },
+  {
+    name: "busy-is-judged-after-the-decision",
+    file: "controller/transitions.ts",
+    from: "    const withheld = withheldFrom(",
+    to: "    this.noteInput();\n    const withheld = withheldFrom(",
+    test: [TESTS, "ends while the scheduler runs"],
+  },
+  {
+    name: "freed-set-is-not-decided",
+    file: "controller/transitions.ts",
+    from: "if (!isWanted && sets.size === 0) return false;",
+    to: "if (!isWanted) return false;",
+    ...BY_SEEDS,
+  },
+  {
+    name: "fencing-passes-a-migration",
+    file: "controller/withhold.ts",
+    from: "isFencing ? busy.migratingNodes",
+    to: "isFencing ? new Set<string>()",
+    test: [TESTS, "waits for a migration"],
+  },
+  {
+    name: "dc-leaves-while-others-are-busy",
+    file: "controller/withhold.ts",
+    from: "isOfRemoteNode || node === dc",
+    to: "isOfRemoteNode || !dc",
+    test: [TESTS, "DC's shutdown"],
+  },
+  {
+    name: "limits-count-for-one-transition",
+    file: "controller/transitions.ts",
+    from: "new Transition(id, walked, this.#slots)",
+    to: "new Transition(id, walked, (this.#slots = new Slots(this.#options.jobLimit)))",
+    test: [TESTS, "limits count"],
+  },
+  {
+    name: "early-fencing-is-not-announced",
+    file: "controller/transitions.ts",
+    from: " && !live.withheld.resources.has(withoutInstance(resource))",
+    to: "",
+    ...BY_SEEDS,
+    says: "no notification of the fencing",
+  },
+];
