@@ -40,6 +40,7 @@ export class OperationWatch {
     const { node, resource, action, rc, meta } = deed;
     if (action === "notify" && meta("notify_type") === "post") this.#announced(deed);
     if (action === "monitor" && Number(meta("interval")) > 0) this.#monitored(deed);
+    else if (action === "monitor") this.#probed(deed);
     if (!CHANGING.has(action) || rc === 0) return;
     const what = `${action} of ${resource} on ${node}`;
     if (rc === null) this.#began.set(`${node}/${resource}`, steadyMembers(this.#cluster));
@@ -62,6 +63,13 @@ export class OperationWatch {
       const complaint = `the failed monitor of ${resource} on ${node} was never recorded`;
       this.#owe(this.#unrecorded, deed, RECORD_MS, complaint);
     }
+  }
+
+  /** A cleanup that has waited behind a slow operation also calls off a monitor that is under way. The probe stands in for that. */
+  #probed({ node, resource }: Deed): void {
+    for (const deed of this.#unrecorded)
+      if (deed.action === "monitor" && deed.node === node && deed.resource === resource)
+        this.#unrecorded.delete(deed);
   }
 
   #announced({ resource, meta }: Deed): void {
