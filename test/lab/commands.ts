@@ -15,6 +15,14 @@ async function create(name: string, more = ""): Promise<void> {
   await rest("node1");
 }
 
+const INIT_SCRIPT = `#!/bin/sh
+case $1 in
+  start) setsid sleep 100000 >/dev/null 2>&1 & echo $! >/run/sleeper.pid ;;
+  stop) kill $(cat /run/sleeper.pid) 2>/dev/null; rm -f /run/sleeper.pid ;;
+  status) kill -0 $(cat /run/sleeper.pid) 2>/dev/null || exit 3 ;;
+esac
+`;
+
 const onRunningCluster: Record<string, Check["run"]> = {
   "delete-blocked": async ({ fenced }) => {
     await create("app", "op stop on-fail=block");
@@ -44,6 +52,19 @@ const onRunningCluster: Record<string, Check["run"]> = {
     const line = "touch /lab/hold-stop-slow; pcs resource disable slow --wait=3";
     says(line, /Pending actions:.*Action \d+: slow_stop_0\ton node\d.*exit 1$/s);
     must("node1", "rm /lab/hold-stop-slow");
+  },
+  "init-script": async ({ nodes }) => {
+    install(nodes, "/etc/init.d/sleeper", INIT_SCRIPT);
+    says("pcs resource create sleeper lsb:sleeper op monitor interval=1s --wait", /exit 0$/);
+    const [node, pid] = [holderOf("sleeper", "node1")!, "$(cat /run/sleeper.pid)"];
+    const first = must(node, `echo ${pid}; kill -9 ${pid}`).trim();
+    await until(
+      "it is restarted",
+      () => on(node, `[ ${pid} != ${first} ] && kill -0 ${pid}`).ok,
+      60,
+    );
+    says("pcs resource delete sleeper", /exit 0$/);
+    ensure(!on(node, "test -e /run/sleeper.pid").ok, "the script was not stopped");
   },
   "written-through": () => {
     says(

@@ -1,22 +1,40 @@
 /**
- * `npm run release-check -- [--all | STEP…]` runs on one commit all that a release needs, and prints a table.
- * `--all` adds the slow checks on machines, which can also be named.
- * A second run repeats only the steps that have not passed on that commit.
+ * `npm run release-check` is the gate of a release. A second run repeats only the steps that have not passed on that commit.
+ *
+ *   npm run release-check -- STEP…              runs these steps, of the gate or of the rotation
+ *   npm run release-check -- --rotate MINUTES   runs the slow steps for that long, the oldest first
+ *   npm run release-check -- --rotation         prints when each slow step has last passed
  */
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { $ } from "bun";
 import { choose } from "../lab/checks.ts";
 import { LAB_DIR } from "../lab/machines.ts";
+import { inTurn, RECORD, readPasses, recordPass, rotationTable } from "./rotation.ts";
+import { ROTATION } from "./rotation-steps.ts";
 import { endSteps, runStep } from "./run-steps.ts";
-import { SLOW_ROUNDS } from "./slow-steps.ts";
-import { BUILD, QUEUES, type Step } from "./steps.ts";
+import { BUILD, GATE, type Step } from "./steps.ts";
 
 process.chdir(join(import.meta.dir, "../.."));
-const names = process.argv.slice(2).filter((word) => word !== "--all");
-const rounds = process.argv.length > 2 ? [QUEUES, ...SLOW_ROUNDS] : [QUEUES];
-const chosen = choose([BUILD, ...rounds.flat(2)], names);
+const { values, positionals: names } = parseArgs({
+  options: { rotate: { type: "string" }, rotation: { type: "boolean" } },
+  allowPositionals: true,
+});
+if (values.rotation) {
+  console.log(rotationTable(ROTATION, readPasses()));
+  process.exit(0);
+}
+const isRotating = values.rotate !== undefined;
+if (isRotating && !(Number(values.rotate) > 0)) {
+  console.error("--rotate takes a number of minutes, as in --rotate 120.");
+  process.exit(2);
+}
+const usual = isRotating ? ROTATION : GATE.flat(2);
+const chosen = names.length > 0 ? choose([BUILD, ...GATE.flat(2), ...ROTATION], names) : usual;
+const minutes = (sinceMs = 0): number => Math.ceil((performance.now() - sinceMs) / 60_000);
+/** The rotation's record changes while the steps run, and is committed afterwards. */
 const state = async (): Promise<string> =>
-  (await $`git rev-parse HEAD; git status --porcelain`.text()).trim();
+  (await $`git rev-parse HEAD; git status --porcelain -- . ${`:!${RECORD}`}`.text()).trim();
 const commit = await state();
 
 async function requireCommit(): Promise<void> {
@@ -27,13 +45,15 @@ async function requireCommit(): Promise<void> {
   process.exit(2);
 }
 
-async function runInTurn(steps: Step[]): Promise<void> {
+async function runInTurn(steps: Iterable<Step>): Promise<void> {
   for (const step of steps) {
-    const { passed, result } = await runStep(
-      step,
-      join(LAB_DIR, "release-check", commit),
-      requireCommit,
-    );
+    const begunMs = performance.now();
+    const folder = join(LAB_DIR, "release-check", commit);
+    const { passed, result } = await runStep(step, folder, async () => {
+      await requireCommit();
+      const pass = { commit: commit.slice(0, 8), date: new Date().toISOString() };
+      if (ROTATION.includes(step)) recordPass(step.name, { ...pass, minutes: minutes(begunMs) });
+    });
     console.log(`| ${step.name} | ${result} |`);
     if (!passed) process.exitCode = 1;
   }
@@ -49,10 +69,14 @@ for (const missing of new Set(
 await $`npm run --silent build`.quiet();
 console.log(`| step | on ${commit.slice(0, 8)} |\n|---|---|`);
 await runInTurn([BUILD]);
-for (const queues of process.exitCode ? [] : rounds)
-  await Promise.all(
-    queues.map((queue) => runInTurn(queue.filter((step) => chosen.includes(step)))),
-  );
-const what = names.length > 0 ? "This part of the release check" : "The release check";
-const minutes = Math.ceil(performance.now() / 60_000);
-console.log(`\n${what} has ${process.exitCode ? "FAILED" : "passed"} after ${minutes} min.`);
+if (!process.exitCode) {
+  const isChosen = (step: Step): boolean => chosen.includes(step);
+  for (const queues of GATE)
+    await Promise.all(queues.map((queue) => runInTurn(queue.filter(isChosen))));
+  const minutesLeft = (): number => Number(values.rotate ?? Infinity) - minutes();
+  await runInTurn(inTurn(ROTATION.filter(isChosen), readPasses(), minutesLeft));
+}
+const what =
+  names.length > 0 || isRotating ? "This part of the release check" : "The release check";
+console.log(`\n${what} has ${process.exitCode ? "FAILED" : "passed"} after ${minutes()} min.`);
+if (chosen.some((step) => ROTATION.includes(step))) console.log(`Commit ${RECORD}.`);

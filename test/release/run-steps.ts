@@ -1,16 +1,18 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { LAB, LAB_DIR } from "../lab/machines.ts";
 import type { Step } from "./steps.ts";
 
 /** Our programs say SKIPPED, and the test runner counts what it has skipped. */
 const SKIP = /\bSKIPPED\b|^ *[1-9]\d* skip$/m;
 const STEP_LIMIT = "90m";
 
-const running = new Set<Bun.Subprocess>();
+/** The steps under way, each with the id of its lab. */
+const running = new Map<Bun.Subprocess, string>();
 
 /** Ends the steps that still run, with all that they have started. */
 export function endSteps(): void {
-  for (const step of running) {
+  for (const step of running.keys()) {
     // `timeout` would send the signal twice, and the second one can kill the command that cleans up.
     step.kill("SIGKILL");
     try {
@@ -19,16 +21,25 @@ export function endSteps(): void {
       // The step has just ended by itself.
     }
   }
+  for (const id of running.values()) takeDown(id);
+}
+
+/** Machines are in no process group of their step, and a step that was killed has not taken them down. */
+function takeDown(id: string): void {
+  if (existsSync(join(LAB_DIR, "run", id)))
+    Bun.spawnSync([LAB, "down"], { env: { ...process.env, LAB_ID: id } });
 }
 
 /** `timeout` gives the command a process group. Each step has a lab of its own. */
 async function succeeds({ name, command }: Step, folder: string, log: string): Promise<boolean> {
+  const id = name.replaceAll(".", "");
   const step = Bun.spawn(
     ["timeout", STEP_LIMIT, "bash", "-ec", `exec >"$0" 2>&1; ${command}`, log],
-    { env: { ...process.env, STEP_FOLDER: folder, LAB_ID: name.replaceAll(".", "") } },
+    { env: { ...process.env, STEP_FOLDER: folder, LAB_ID: id } },
   );
-  running.add(step);
+  running.set(step, id);
   const code = await step.exited;
+  takeDown(id);
   running.delete(step);
   return code === 0;
 }

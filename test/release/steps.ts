@@ -1,4 +1,4 @@
-/** What a release needs. Each command runs in bash, from the top of the repository. */
+/** The gate: what each release has to pass, within two hours on two cores. Each command runs in bash, from the top of the repository. */
 import { existsSync } from "node:fs";
 import { clusterOwner } from "../../internal/host/os/ownership.ts";
 import { unusable } from "../lab/machines.ts";
@@ -26,7 +26,7 @@ const clusterUser: Need = () =>
   clusterOwner() === null ? "the user hacluster and the group haclient must exist" : null;
 export const programs = (...names: string[]): Need[] =>
   names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
-const libraries = (...names: string[]): Need[] =>
+export const libraries = (...names: string[]): Need[] =>
   names.map(
     (name) => () =>
       Bun.spawnSync(["/sbin/ldconfig", "-p"]).stdout.includes(name)
@@ -95,22 +95,8 @@ const ON_THE_HOST: Step[] = [
   { name: "fuzzing", command: `npm run --silent fuzz -- --seconds 120 --seed ${FIRST_SEED}` },
   {
     name: "simulation",
-    command: `npm run --silent sim -- --all-modes --seeds 100 --from ${FIRST_SEED}`,
+    command: `npm run --silent sim -- --all-modes --seeds 20 --from ${FIRST_SEED}`,
   },
-  {
-    name: "client-simulation",
-    command: `npm run --silent sim -- --clients --seeds 50 --from ${FIRST_SEED}`,
-  },
-  {
-    name: "watchdog-simulation",
-    command: `npm run --silent sim -- --init --seeds 50 --from ${FIRST_SEED}`,
-  },
-];
-
-/** Their results do not depend on time, so they give way to the others. */
-const COMPUTED: Step[] = [
-  { name: "forecast", command: "nice -n 19 bun test/sim/forecast.ts" },
-  { name: "planted-bugs", command: "nice -n 19 bun test/sim/bugs.ts" },
 ];
 
 export const inLab = (name: string, words: string): Step => ({
@@ -124,36 +110,38 @@ export const onPlatform = (name: string, words = "", ...needs: Need[]): Step => 
   needs: [unusable, ...needs],
 });
 
-const ON_DEBIAN_13: Step[] = [
+/** Each shipped example runs with its real application, and fails over. The lab's README says which step has which. */
+const EXAMPLES: Step[] = [
   inLab("guides", "manual local three-nodes two-nodes"),
-  inLab("faults", "faults local"),
   inLab("init", "init local"),
-  inLab("health", "health local ignores-its-stop wrong-url switch-restart ipv6"),
-  inLab("growth", "watchdog-life local grow-and-shrink"),
   inLab("database", "database local database"),
   inLab("rolling", "rolling"),
-  inLab(
-    "mixed-versions",
-    `rolling upgrade ${LAST_RELEASE}/packages/muster_*_$(dpkg --print-architecture).deb`,
-  ),
+];
+
+/** These applications keep both cores busy, and miss their timeouts beside the other steps. */
+const HEAVY_EXAMPLES: Step[] = [
+  inLab("galera-failover", "galera local power-loss"),
+  inLab("openstack-failover", "openstack local power-loss"),
 ];
 
 /** Those that share a root stay in one queue, since the first to need it builds it. */
 const OF_PACKAGES: Step[] = [
-  ...["debian-12", "debian-11", "units"].map((name) => onPlatform(name)),
-  onPlatform("old-glibc", "", ...programs("micromamba", "nm"), ...libraries("libcpg.so.4")),
-  onPlatform("package-managers", `${LAST_RELEASE}/packages/muster-[0-9]*.rpm`),
   ...VERSIONS.map((version) => ({
     name: `upgrade-${version}`,
     command: `env -u LAB_DEB RELEASE=${version} NEW_DEB=${PACKAGE} npm run --silent lab -- upgrade local`,
     needs: [unusable],
   })),
+  inLab(
+    "mixed-versions",
+    `rolling upgrade ${LAST_RELEASE}/packages/muster_*_$(dpkg --print-architecture).deb`,
+  ),
   {
     name: "packages",
     command: `RELEASED=${LAST_RELEASE}/packages bun test/lab/packages.ts ${PACKAGED}/packages`,
     needs: [unusable],
   },
+  onPlatform("debian-12"),
 ];
 
-/** The queues run beside each other, because the steps on machines mostly wait. */
-export const QUEUES: Step[][] = [ON_THE_HOST, COMPUTED, ON_DEBIAN_13, OF_PACKAGES];
+/** The rounds come one after the other. The queues of a round run beside each other, because steps on machines mostly wait. */
+export const GATE: Step[][][] = [[ON_THE_HOST, EXAMPLES, OF_PACKAGES], [HEAVY_EXAMPLES]];

@@ -1,9 +1,10 @@
 import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
+import { inTurn, readPasses } from "../release/rotation.ts";
+import { ROTATION } from "../release/rotation-steps.ts";
 import { runStep } from "../release/run-steps.ts";
-import { SLOW_ROUNDS } from "../release/slow-steps.ts";
-import { QUEUES } from "../release/steps.ts";
+import { GATE } from "../release/steps.ts";
 
 const folder = mkdtempSync(`${tmpdir()}/muster-test-`);
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -36,7 +37,32 @@ test("a step without its outside data is reported as not run, and runs once they
   expect((await runStep({ ...step, outsideData: () => null }, folder)).passed).toBe(false);
 });
 
-const steps = [QUEUES, ...SLOW_ROUNDS].flat(2);
+test("the rotation begins with what has never passed, and leaves out what does not fit into its time", () => {
+  const slow = ["recent", "long", "old", "new"].map((name) => ({ name, command: "" }));
+  const passes = {
+    recent: { commit: "c", date: "2027-03-01", minutes: 5 },
+    long: { commit: "b", date: "2027-02-01", minutes: 45 },
+    old: { commit: "a", date: "2027-01-01", minutes: 10 },
+  };
+  const within = (minutes: number): string[] => {
+    const names: string[] = [];
+    for (const { name } of inTurn(slow, passes, () => minutes - 10 * names.length))
+      names.push(name);
+    return names;
+  };
+  expect([within(100), within(60), within(10)]).toEqual([
+    ["new", "old", "long", "recent"],
+    ["new", "old", "recent"],
+    ["new"],
+  ]);
+});
+
+test("the rotation's record names only its steps", () => {
+  const names = ROTATION.map(({ name }) => name);
+  expect(Object.keys(readPasses()).filter((name) => !names.includes(name))).toEqual([]);
+});
+
+const steps = [...GATE.flat(2), ...ROTATION];
 
 test("every program of the lab is in the table of its README, and is a step", () => {
   const cwd = `${import.meta.dir}/../lab`;

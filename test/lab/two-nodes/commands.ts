@@ -6,7 +6,7 @@ import { inSeconds, joined, type Situation, serves } from "./pair.ts";
 import { node1Alone, waitsAlone } from "./power.ts";
 import { PAIR } from "./witness.ts";
 
-async function startPcsd(nodes: string[]): Promise<void> {
+export async function startPcsd(nodes: string[]): Promise<void> {
   for (const node of nodes) must(node, "echo hacluster:lab | chpasswd; systemctl start pcsd");
   const auth = `pcs host auth ${nodes.join(" ")} -u hacluster -p lab`;
   await until("pcsd answers", () => on("node1", auth).ok, 90);

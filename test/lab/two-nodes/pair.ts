@@ -4,10 +4,8 @@ import { install, lab, must, on, until } from "../machines.ts";
 import { allOnline, rest, VIP } from "../services.ts";
 import { holders, isOn, PAIR, promoted, watch } from "./witness.ts";
 
-export interface Settings {
+interface Settings {
   properties?: Record<string, string>;
-  /** Further parameters of the device that fences node2. */
-  device?: Record<string, string>;
   /** Where the group is at first; node1 unless told. */
   home?: () => string;
 }
@@ -15,14 +13,10 @@ export interface Settings {
 export interface Situation extends Settings {
   name: string;
   title: string;
-  /** Further words of `pcs cluster setup`. */
-  setup?: string;
   /** How many fencings are right. */
   fencings: number;
   /** The group must not be away at all. */
   undisturbed?: boolean;
-  /** Without fencing both sides may run everything. */
-  splitBrain?: boolean;
   spoils?: boolean;
   run: (cluster: Cluster) => Promise<string>;
 }
@@ -39,9 +33,9 @@ export const serves = (limitS = 120): Promise<number> =>
 export const joined = (): Promise<number> =>
   until("both are online", () => PAIR.every((node) => allOnline(node, 2)), 120);
 
-export function makePair(setup: string): void {
+export function makePair(): void {
   const members = PAIR.map((node) => `${node} addr=${node} addr=${node}-link1`).join(" ");
-  must("node1", `pcs cluster setup two ${members} ${setup} --enable --start --wait=150`);
+  must("node1", `pcs cluster setup two ${members} --enable --start --wait=150`);
   // Fenced nodes are booted by the situations, and without the original's slow pcsd.
   lab("reboots", "off");
   for (const node of PAIR) on(node, "systemctl disable pcsd; systemctl disable pcsd-ruby");
@@ -60,7 +54,7 @@ function primitive(id: string, agent: string, parameters: Record<string, string>
   return `<primitive id="${id}" ${agent}>${set}<operations>${monitor}</operations></primitive>`;
 }
 
-function configuration({ properties, device }: Settings): string {
+function configuration({ properties }: Settings): string {
   const ocf = (provider: string, type: string): string =>
     `class="ocf" provider="${provider}" type="${type}"`;
   const fence = 'class="stonith" type="fence_lab"';
@@ -75,7 +69,7 @@ function configuration({ properties, device }: Settings): string {
     <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
     <resources>
       ${primitive("fence1", fence, { pcmk_host_list: "node1" })}
-      ${primitive("fence2", fence, { pcmk_host_list: "node2", ...device })}
+      ${primitive("fence2", fence, { pcmk_host_list: "node2" })}
       <group id="service">
         ${nvset("meta_attributes", "service-meta", { "resource-stickiness": "100", priority: "10" })}
         ${primitive("vip", ocf("heartbeat", "IPaddr2"), { ip: VIP, cidr_netmask: "24" })}
@@ -91,7 +85,7 @@ function configuration({ properties, device }: Settings): string {
 }
 
 /** Mends what was broken: both nodes online and at rest. */
-export async function mend(): Promise<void> {
+async function mend(): Promise<void> {
   lab("fencing", "ok");
   for (const node of PAIR) lab("heal", node);
   for (const node of PAIR) if (!isOn(node)) lab("boot", node);
@@ -137,7 +131,7 @@ export function asCheck(situation: Situation): Check {
       ...(twoPromoted > 0 ? [`two promoted ${inSeconds(twoPromoted)}`] : []),
     ].join("; ");
     ensure(typeof outcome === "string" && fenced.length === situation.fencings, told);
-    ensure(situation.splitBrain === true || twice + twoPromoted === 0, told);
+    ensure(twice + twoPromoted === 0, told);
     ensure(situation.undisturbed !== true || away === 0, told);
     return told;
   };

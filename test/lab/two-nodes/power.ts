@@ -4,10 +4,6 @@ import { lab, must, on } from "../machines.ts";
 import { inSeconds, joined, type Situation, serves, sleep } from "./pair.ts";
 import { holders, PAIR } from "./witness.ts";
 
-function powerCut(): void {
-  for (const node of PAIR) lab("kill", node);
-}
-
 /** For longer than dc-deadtime, after which a node decides by itself. */
 export async function waitsAlone(node: string): Promise<void> {
   lab("boot", node);
@@ -16,16 +12,8 @@ export async function waitsAlone(node: string): Promise<void> {
 }
 
 export async function node1Alone(): Promise<void> {
-  powerCut();
+  for (const node of PAIR) lab("kill", node);
   await waitsAlone("node1");
-}
-
-/** Seconds from the power-on. */
-async function bootAndServe(...nodes: string[]): Promise<string> {
-  const begun = performance.now();
-  for (const node of nodes) lab("boot", node);
-  await serves();
-  return `runs ${inSeconds((performance.now() - begun) / 1000)} after the boot`;
 }
 
 export const POWER: Situation[] = [
@@ -54,15 +42,6 @@ export const POWER: Situation[] = [
     },
   },
   {
-    name: "other-boots",
-    title: "… or the other boots 30 s later",
-    fencings: 0,
-    run: async () => {
-      await node1Alone();
-      return bootAndServe("node2");
-    },
-  },
-  {
     name: "only-corosync",
     title: "… or the other has started only corosync",
     fencings: 0,
@@ -76,39 +55,6 @@ export const POWER: Situation[] = [
       must("node2", "systemctl enable --now pacemaker");
       await joined();
       return `"pending", ${meanwhile}; joins with its engine`;
-    },
-  },
-  {
-    name: "ignore-quorum",
-    title: "… with `no-quorum-policy=ignore`",
-    properties: { "no-quorum-policy": "ignore" },
-    fencings: 1,
-    run: () => {
-      powerCut();
-      return bootAndServe("node1");
-    },
-  },
-  {
-    name: "both-boot",
-    title: "both boot at once",
-    fencings: 0,
-    run: () => {
-      powerCut();
-      return bootAndServe(...PAIR);
-    },
-  },
-  {
-    name: "off-devices-broken",
-    title: "the group's node loses power, fence devices broken for 62 s",
-    fencings: 1,
-    spoils: true,
-    run: async () => {
-      lab("fencing", "broken");
-      lab("kill", "node1");
-      await sleep(62);
-      ensure(holders().length === 0, "moved without fencing");
-      lab("fencing", "ok");
-      return `back ${inSeconds(await serves(45))} after the repair`;
     },
   },
 ];

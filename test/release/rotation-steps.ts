@@ -1,9 +1,10 @@
-/** What `release-check -- --all` adds: every other program of the lab, and the soak. It takes most of a day. */
+/** The slow steps, which take turns: every other program of the lab, the long simulations and the soak. */
 import { existsSync } from "node:fs";
 import {
   FIRST_SEED,
   inLab,
   LAST_RELEASE,
+  libraries,
   type Need,
   ORIGINALS_ROOT,
   onPlatform,
@@ -40,7 +41,22 @@ const JOURNEYS = ["three", "pair"].flatMap((shape) => [
   inLab(`journey-${shape}-shuffled`, `journey ${shape} --from 0.4.0 --seed ${FIRST_SEED}`),
 ]);
 
+const SIMULATIONS: Step[] = [
+  ...Object.entries({
+    "long-simulation": "--all-modes --seeds 100",
+    "client-simulation": "--clients --seeds 50",
+    "watchdog-simulation": "--init --seeds 50",
+  }).map(([name, words]) => ({
+    name,
+    command: `npm run --silent sim -- ${words} --from ${FIRST_SEED}`,
+  })),
+  { name: "forecast", command: "bun test/sim/forecast.ts" },
+  { name: "planted-bugs", command: "bun test/sim/bugs.ts" },
+];
+
 const OF_CLUSTERS: Step[] = [
+  inLab("growth", "watchdog-life local grow-and-shrink"),
+  inLab("health", "health local ignores-its-stop wrong-url switch-restart ipv6"),
   inLab(
     "more-health",
     "health local reloads stacked-interface slow-start dead-back-end power-cut follow-check",
@@ -94,10 +110,12 @@ const OF_PACKAGES: Step[] = [
   byItself("install", `test/lab/install.sh ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
   byItself("lint", `bun test/lab/lint.ts ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
   inLab("bare", "bare"),
+  ...["debian-11", "units"].map((name) => onPlatform(name)),
+  onPlatform("old-glibc", "", ...programs("micromamba", "nm"), ...libraries("libcpg.so.4")),
+  onPlatform("package-managers", `${LAST_RELEASE}/packages/muster-[0-9]*.rpm`),
 ];
 
-/** These judge times, keep the cores busy or run several labs, so nothing runs beside them. */
-const ALONE: Step[] = [
+const UNDER_LOAD_OR_EMULATED: Step[] = [
   { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts` },
   inLab("pager-busy", "pager routine 60 --busy"),
   inLab("health-control", "health-control local"),
@@ -124,11 +142,13 @@ const ALONE: Step[] = [
   ),
 ];
 
-/** Each round has queues that run beside each other. */
-export const SLOW_ROUNDS: Step[][][] = [
-  [
-    [...JOURNEYS, ...OF_PACKAGES],
-    [...OF_CLUSTERS, ...OF_OTHER_NODES, ...BESIDE_ORIGINALS],
-  ],
-  [ALONE],
+/** They run one at a time, since many of them judge times or keep the cores busy. */
+export const ROTATION: Step[] = [
+  ...JOURNEYS,
+  ...OF_CLUSTERS,
+  ...SIMULATIONS,
+  ...OF_PACKAGES,
+  ...OF_OTHER_NODES,
+  ...BESIDE_ORIGINALS,
+  ...UNDER_LOAD_OR_EMULATED,
 ];

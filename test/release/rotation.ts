@@ -1,0 +1,53 @@
+/** The slow steps take turns. rotation.json records the commit on which each of them has last passed. */
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Step } from "./steps.ts";
+
+export const RECORD = "test/release/rotation.json";
+
+export interface Pass {
+  commit: string;
+  /** In ISO 8601, so that the texts sort by age. */
+  date: string;
+  minutes: number;
+}
+
+export type Passes = Record<string, Pass>;
+
+export function readPasses(): Passes {
+  return JSON.parse(readFileSync(RECORD, "utf8"));
+}
+
+export function recordPass(name: string, pass: Pass): void {
+  const sorted = Object.entries({ ...readPasses(), [name]: pass }).toSorted(([a], [b]) =>
+    a.localeCompare(b),
+  );
+  writeFileSync(RECORD, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`);
+}
+
+/** Those that have never passed come first. */
+export function oldestFirst(steps: readonly Step[], passes: Passes): Step[] {
+  const dateOf = ({ name }: Step): string => passes[name]?.date ?? "";
+  return steps.toSorted((a, b) => dateOf(a).localeCompare(dateOf(b)));
+}
+
+/**
+ * Gives the steps in their turn while there is time. A step that took longer than the time that is left waits
+ * for the next run. No step is cut off, so one of unknown length can overrun.
+ */
+export function* inTurn(
+  steps: readonly Step[],
+  passes: Passes,
+  minutesLeft: () => number,
+): Generator<Step> {
+  for (const step of oldestFirst(steps, passes))
+    if ((passes[step.name]?.minutes ?? 0) < minutesLeft()) yield step;
+}
+
+export function rotationTable(steps: readonly Step[], passes: Passes): string {
+  const rows = oldestFirst(steps, passes).map(({ name }) => {
+    const pass = passes[name];
+    const cells = pass ? [pass.commit, pass.date.slice(0, 10), pass.minutes] : ["never", "", ""];
+    return `| ${[name, ...cells].join(" | ")} |`;
+  });
+  return ["| step | last passed on | date | minutes |", "|---|---|---|---|", ...rows].join("\n");
+}
