@@ -22,9 +22,9 @@ import { say } from "../../internal/messages/mod.ts";
 import {
   changeHistory,
   eventLines,
-  factsOf,
   outageLines,
   stamp,
+  timelineFactsOf,
   timelineOf,
 } from "../../internal/timeline/mod.ts";
 import { replay } from "./replay.ts";
@@ -130,7 +130,10 @@ function hoursAgo(hours: string): number {
 
 async function showChanges({ json, hours }: Options): Promise<void> {
   const sinceMs = hours === undefined ? 0 : hoursAgo(hours);
-  const facts = factsOf([{ ...(await ownPart(undefined, sinceMs)), inputs: [] }], Date.now());
+  const facts = timelineFactsOf(
+    [{ ...(await ownPart(undefined, sinceMs)), inputs: [] }],
+    Date.now(),
+  );
   const changes = changeHistory(facts).filter(({ atMs }) => atMs >= sinceMs);
   if (json) return printJson({ changes });
   const lines = changes.map(
@@ -143,7 +146,7 @@ async function showChanges({ json, hours }: Options): Promise<void> {
 async function showTimeline({ brief, json, hours = "24" }: Options): Promise<void> {
   const [sinceMs, nowMs] = [hoursAgo(hours), Date.now()];
   const part = await recentPart(sinceMs);
-  const facts = factsOf([part], nowMs);
+  const facts = timelineFactsOf([part], nowMs);
   facts.remarks.push(
     ...(part.leftOut ?? []).map((text) => say("left-out", { what: say("english", { text }) })),
   );

@@ -2,9 +2,9 @@ import type { Incident } from "../../internal/command-support/incident/mod.ts";
 import {
   type Decision,
   eventLines,
-  factsOf,
   outageLines,
   type Timeline,
+  timelineFactsOf,
   timelineOf,
   wasNotBegun,
 } from "../../internal/timeline/mod.ts";
@@ -18,7 +18,7 @@ export function replay(
   brief = false,
 ): { lines: string[]; timeline: Timeline; same: boolean } {
   const { parts, missing, savedMs, version } = incident;
-  const facts = factsOf(parts, savedMs);
+  const facts = timelineFactsOf(parts, savedMs);
   const timeline = timelineOf(facts);
   const logged = facts.decisions.filter(({ run }) => run !== null);
   const differing = logged.filter((each) => each.strange.length + each.absent.length > 0);

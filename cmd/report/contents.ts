@@ -19,7 +19,12 @@ import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { withFreeText } from "../../internal/messages/mod.ts";
 import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
 import { HIDDEN, Sought, VALUE } from "../../internal/secrets/mod.ts";
-import { eventLines, factsOf, outageLines, timelineOf } from "../../internal/timeline/mod.ts";
+import {
+  eventLines,
+  outageLines,
+  timelineFactsOf,
+  timelineOf,
+} from "../../internal/timeline/mod.ts";
 import { parseXml, printXml } from "../../internal/xml/mod.ts";
 
 export interface ReportRequest extends Period {
@@ -51,7 +56,7 @@ export async function reportContents(
   const incident = join(scratch, INCIDENT_FILE);
   const [, ...remarks] = await saveIncident(incident, collected());
   const nowMs = Date.now();
-  const timeline = timelineOf(factsOf(parts, nowMs), request.fromMs);
+  const timeline = timelineOf(timelineFactsOf(parts, nowMs), request.fromMs);
   timeline.events = timeline.events.filter(({ atMs }) => atMs <= request.toMs);
   const file = (name: string, lines: readonly string[]): ArchiveEntry => ({
     name,

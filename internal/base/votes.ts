@@ -1,8 +1,13 @@
-/** The arithmetic of quorum, for the ring and for what foretells it. */
+/** The arithmetic of quorum, for the ring and for the forecasts. */
 
 /** More than half; with two_node in force, one. */
 export function votesNeeded(expected: number, oneSuffices = false): number {
   return oneSuffices ? 1 : Math.floor(expected / 2) + 1;
+}
+
+/** Whether only one side of a split can have quorum. With `two_node`, both can. */
+export function isQuorumExclusive(votes: { neededVotes: number; expectedVotes: number }): boolean {
+  return 2 * votes.neededVotes > votes.expectedVotes;
 }
 
 /** Corosync's bounds of expected votes: not below the votes present, and no quorum is lost by it. */

@@ -64,7 +64,10 @@ export function orderMove(
     .append(drillConstraint(service.id, to, role, endMs));
 }
 
-/** Each service goes to each node that may get it, and then back. `names` chooses services; empty means all. */
+/**
+ * Each service goes to each node that may get it, and then back. `names` chooses services; empty
+ * means all.
+ */
 export function planMoves(
   cib: Element,
   time: LocalTime,

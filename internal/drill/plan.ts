@@ -39,7 +39,10 @@ export function planDrill(now: Snapshot, wishes: Wishes): Result<Plan> {
   return plan;
 }
 
-/** The error says why it has not begun. Once it has, it throws a `DrillFailure` at the first failure. */
+/**
+ * The error says why it has not begun. Once it has, it throws a `DrillFailure` at the first
+ * failure.
+ */
 export function runDrill(site: DrillSite, before: Snapshot, { run }: Plan): Promise<Result<void>> {
   return withLock({ store: site.store, runner: site, kind: "drill" }, (lock) =>
     run(new Drill(site, before, lock)),

@@ -58,7 +58,10 @@ export class Drill {
   readonly #lock: Lock;
   /** The node whose loss is intended. */
   #fenced: string | undefined;
-  /** The target of a move that must be finished. Letting go earlier would turn a half-made switchover back. */
+  /**
+   * The target of a move that must be finished. Letting go earlier would turn a half-made
+   * switchover back.
+   */
   #target: string | null = null;
   /** What was last printed about a check that has not passed. */
   #unhealthy: string | null = null;
@@ -130,7 +133,10 @@ export class Drill {
     this.#target = null;
   }
 
-  /** The cluster moves nothing on a guess, but the drill knows where a service that now misses its check has worked. */
+  /**
+   * The cluster moves nothing on a guess, but the drill knows where a service that now misses its
+   * check has worked.
+   */
   async #turnBack(
     { service, followers, from }: Move,
     start: Snapshot,
@@ -187,7 +193,10 @@ export class Drill {
     if (recoveryMs !== null) await this.#recovery(recoveryMs, proved);
   }
 
-  /** Replicas get time to catch up. What the check finds does not pass by itself. */
+  /**
+   * Waits until the gate allows the step. Replicas get time to catch up, but a finding of the check
+   * ends the wait, since it does not pass by itself.
+   */
   async #clearance(step: Step, withinMs: number, more: Lacks = () => null): Promise<Snapshot> {
     const lacks: Lacks = (now) =>
       firstOf(objections(now, { ...step, job: this.#lock })) ?? more(now);
@@ -195,7 +204,10 @@ export class Drill {
     return this.#wait(lacks, 0, untilChecked);
   }
 
-  /** Also waits until the services that have started since `start` have proved themselves. */
+  /**
+   * What a step still lacks. That includes the proof that the services which have started since
+   * `start` do work.
+   */
   #proof(
     start: Snapshot,
     lacks: Lacks,
@@ -229,7 +241,10 @@ export class Drill {
     await this.#proof(start, lacks, withinMs, untilChecked);
   }
 
-  /** Waits until the cluster is idle and lacks nothing. Throws at the first failure or an interruption. */
+  /**
+   * Waits until the cluster is idle and lacks nothing. Throws at the first failure or an
+   * interruption.
+   */
   async #wait(
     lacks: Lacks,
     withinMs: number,

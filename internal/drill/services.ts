@@ -25,7 +25,10 @@ export function isService(resource: Resource): boolean {
   return !resource.orphan && !primitivesOf(resource).every(isOwn);
 }
 
-/** Whether the agent offers the instance on this node for promotion. A replica may first have to catch up. */
+/**
+ * Whether the agent offers the instance on this node for promotion. A replica may first have to
+ * catch up.
+ */
 export function isPromotableOn(
   working: WorkingSet,
   { primitives }: Service,

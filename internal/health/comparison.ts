@@ -1,10 +1,16 @@
 import type { Report } from "./report.ts";
 
-/** Another node must have had its better result for this long. When a shared cause ends, the nodes do not notice that together. */
+/**
+ * Another node must have had its better result for this long. When a shared cause ends, the nodes
+ * do not notice that together.
+ */
 const STEADY_MS = 5_000;
-/** When a shared cause begins, the doubts of the other nodes arrive within this time after our own failure. */
+/**
+ * When a shared cause begins, the doubts of the other nodes arrive within this time after our own
+ * failure.
+ */
 const SETTLE_MS = 300;
-/** Both times allow for checks that are this far apart. */
+/** `STEADY_MS` and `SETTLE_MS` allow for checks that are this far apart. */
 const USUAL_INTERVAL_MS = 1_000;
 
 /** Tells whether a time has come, and notes the earliest that has not. */
@@ -22,21 +28,27 @@ export class Deadlines {
   }
 }
 
-/** A node that reaches the other nodes but not the gateway still serves the clients in its own network. */
+/**
+ * A node that reaches the other nodes but not the gateway still serves the clients in its own
+ * network.
+ */
 function rankOf({ state, miss }: Report): number {
   if (state === "passing") return 2;
   return state === "failing" && miss?.code === "no-gateway" ? 1 : 0;
 }
 
 interface Seen extends Report {
-  /** Since when it has had its rank; a doubt does not interrupt that. */
+  /** The node's rank by its last certain report. A doubtful report does not change it. */
   rank: number;
   rankMs: number;
-  /** Since when it has had its state. */
+  /** Since when the node has reported its present state. */
   stateMs: number;
 }
 
-/** The reports of all nodes on one check, in the order of the ring. All times are on this node's monotonic clock. */
+/**
+ * The reports of all nodes on one check, in the order of the ring. All times are on this node's
+ * monotonic clock.
+ */
 export class Comparison {
   readonly steadyMs: number;
   /** When another node last began to fail. */
@@ -46,7 +58,7 @@ export class Comparison {
   readonly #self: string;
   readonly #settleMs: number;
   #seen = new Map<string, Seen>();
-  #isOutdone = false;
+  #hasBetterPeer = false;
 
   constructor(self: string, intervalMs: number) {
     const lagMs = Math.max(0, intervalMs - USUAL_INTERVAL_MS);
@@ -88,11 +100,11 @@ export class Comparison {
   }
 
   /** Whether this node should be avoided, because another is known to be the better place. */
-  isOutdone(own: Report, time: Deadlines): boolean {
-    this.#isOutdone = this.#isOutdone
+  hasBetterPeer(own: Report, time: Deadlines): boolean {
+    this.#hasBetterPeer = this.#hasBetterPeer
       ? this.#isStillOutdone(own)
       : time.reached(this.#outdoneAtMs(own));
-    return this.#isOutdone;
+    return this.#hasBetterPeer;
   }
 
   #outdoneAtMs(own: Report): number {

@@ -26,7 +26,7 @@ export interface Judgement {
   avoid: boolean;
   /** The resource's monitor is to fail now. */
   fails: boolean;
-  /** Time alone may change the judgement then, on the monotonic clock. */
+  /** When time alone may change the judgement, on the monotonic clock. */
   dueMs: number;
 }
 
@@ -52,14 +52,14 @@ export class NetworkJudge {
     const time = new Deadlines(now.monotonicMs);
     const report = this.#report;
     this.#comparison.update(reports, now.monotonicMs);
-    const avoid = this.#comparison.isOutdone(report, time);
+    const avoid = this.#comparison.hasBetterPeer(report, time);
     return { report, avoid, fails: false, dueMs: time.dueMs };
   }
 }
 
 /** One stay of the service on this node. */
 interface Run {
-  /** It has until then to pass for the first time. */
+  /** Until then, the service may still be starting, and need not pass its check. */
   startsUntilMs: number;
   sample: Report | null;
   /** Since when the misses have been of a kind that leads to a restart. */
@@ -69,7 +69,10 @@ interface Run {
   hasFailed: boolean;
 }
 
-/** Only a living process gives one. */
+/**
+ * Whether the service has answered, even wrongly. Only a living process does that, so it is no
+ * reason for a restart.
+ */
 function isAnswer(miss: Miss | undefined): boolean {
   return ["status", "exit", "no-http", "broken-off"].includes(miss?.code ?? "");
 }
@@ -83,9 +86,12 @@ export class ServiceJudge {
   readonly #comparison: Comparison;
   #run: Run | null = null;
   #passingSinceMs = Infinity;
-  /** Since the service was last well. */
+  /** The restarts since the service was last well. */
   #restarts = 0;
-  /** An address has come from a node that failed, and the check has not yet passed for a while since. */
+  /**
+   * An address has come from a node that failed, and the check has not yet passed for a while
+   * since.
+   */
   #arrivedMs: number | null = null;
   /** Two nodes have passed at once, so the check does not ask which node is the leader. */
   #canPassOnSeveral = false;
@@ -117,7 +123,10 @@ export class ServiceJudge {
     this.#arrivedMs = isFleeing ? nowMs : null;
   }
 
-  /** The resource's failures were cleared. They also expire during a long outage, which must not shorten the waits. */
+  /**
+   * The resource's failures were cleared. They also expire during a long outage, which must not
+   * shorten the waits.
+   */
   cleared(): void {
     this.#arrivedMs = null;
     if (this.#passingSinceMs < Infinity) this.#restarts = 0;
@@ -150,7 +159,7 @@ export class ServiceJudge {
     this.#learn(circumstances, time);
     const own = this.#report(time);
     const stays = this.#faultHasFollowed(own);
-    const avoid = this.#isCompared && !stays && this.#comparison.isOutdone(own, time);
+    const avoid = this.#isCompared && !stays && this.#comparison.hasBetterPeer(own, time);
     const { fails, ...outlook } = this.#restart(circumstances, stays, time);
     return { report: { ...own, ...outlook }, avoid, fails, dueMs: time.dueMs };
   }

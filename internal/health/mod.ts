@@ -1,4 +1,7 @@
-/** Health checks and the networks of addresses: what a node reports, and what it does about a failure. */
+/**
+ * Health checks and the networks of addresses: what a node reports, and what it does about a
+ * failure.
+ */
 export { type Circumstances, NetworkJudge, ServiceJudge } from "./judges.ts";
 export { Neighbours } from "./neighbours.ts";
 export { parseReport, printReport, type Report, SPARED, STATES } from "./report.ts";

@@ -7,7 +7,10 @@ export interface NeighbourPort {
   /** By ARP, or by IPv6's neighbour solicitation. */
   ask(neighbour: string): void;
   ping(gateway: string): void;
-  /** Since the last call: the neighbours that have answered, and whether the gateway has answered a ping. */
+  /**
+   * Since the last call: the neighbours that have answered, and whether the gateway has answered a
+   * ping.
+   */
   answers(neighbours: string[]): { heard: Set<string>; hasEcho: boolean };
 }
 
@@ -22,7 +25,9 @@ export class Neighbours {
   #hadEcho = false;
   /** The node that has answered the last question. */
   #witness: string | undefined;
-  /** While all is well, every second tick is left out. */
+  /**
+   * Whether the next tick is left out. While all is well, every second one is, to save ARP packets.
+   */
   #rests = false;
   #turn = 0;
 

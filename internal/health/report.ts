@@ -1,4 +1,7 @@
-/** What a node says of one check. It is the value of a node attribute, so it never holds a service's output. */
+/**
+ * What a node says of one check. It is the value of a node attribute, so it never holds a service's
+ * output.
+ */
 import { MISSES, type Miss } from "../events/mod.ts";
 
 /**
@@ -7,7 +10,10 @@ import { MISSES, type Miss } from "../events/mod.ts";
  */
 export const STATES = ["passing", "doubtful", "failing", "starting", "stopped", "unknown"] as const;
 
-/** Why a service that fails its check is not restarted. followed: the fault has come with an address, which stays too. */
+/**
+ * Why a service that fails its check is not restarted. followed: the fault has come with an
+ * address, which stays too.
+ */
 export const SPARED = ["alive", "forbidden", "unproven", "all-fail", "followed"] as const;
 
 /** What will become of a service that fails its check. The times are in seconds since 1970. */

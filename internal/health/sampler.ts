@@ -5,14 +5,21 @@ import { printReport, type Report } from "./report.ts";
 
 /** Time is counted in ticks, so a pause of this machine is not blamed on the service. */
 export const TICK_MS = 500;
-/** A long interval does not hold for a failing check, since a restart must not rest on an old miss. A followed check restarts nothing. */
+/**
+ * A long interval does not hold for a failing check, since a restart must not rest on an old miss.
+ * A followed check restarts nothing.
+ */
 const FAILING_TICKS = 2;
 const NETWORK_TIMEOUT_MS = 1_500;
-/** How long it usually takes to notice that a network is lost, although the carrier is still there. */
+/**
+ * How long it usually takes to notice that a network is lost, although the carrier is still there.
+ */
 export const NETWORK_NOTICE_MS = NETWORK_TIMEOUT_MS + 2 * TICK_MS;
-/** These are faults of the check, and say nothing about the service. */
+/** These misses are faults of the check itself, and say nothing about the service. */
 const INCONCLUSIVE: Miss["code"][] = ["foreign-address", "bad-program", "cannot-ask"];
-/** The kernel is sure of these, so a second look is enough. */
+/**
+ * The kernel is sure of these misses, so the check fails as soon as a second attempt confirms one.
+ */
 const CERTAIN: Miss["code"][] = ["no-interface", "no-carrier"];
 
 const SILENT: Miss = { code: "silent", detail: "" };
@@ -22,7 +29,10 @@ export function longestWaitMs({ timeoutMs, restart }: HealthCheck): number {
   return timeoutMs + Math.max(PATIENCE_MS, restart?.afterMs ?? 0);
 }
 
-/** For how long a check has missed when it begins to fail. A network's check has no `timeoutMs` of its own. */
+/**
+ * For how long a check has missed when it begins to fail. A network's check has no `timeoutMs` of
+ * its own.
+ */
 export function missedForMs(
   miss: Miss | undefined,
   timeoutMs: number = NETWORK_TIMEOUT_MS,
@@ -30,7 +40,10 @@ export function missedForMs(
   return miss && CERTAIN.includes(miss.code) ? TICK_MS : timeoutMs;
 }
 
-/** What a node wants checked again and again. `addresses`: the service's floating ones. `peers`: the other nodes' addresses on that network. */
+/**
+ * What a node wants checked again and again. `addresses`: the service's floating ones. `peers`: the
+ * other nodes' addresses on that network.
+ */
 export type Watch =
   | ({ kind: "service"; resource: string; addresses: string[] } & HealthCheck)
   | ({ kind: "network"; peers: string[] } & FollowedAddress);

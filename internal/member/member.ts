@@ -19,7 +19,7 @@ import { packetRoom, quorumOptions, totemSettings } from "./settings.ts";
 import type { Transport } from "./transport.ts";
 
 /** Below this a suitable size is none: a path so narrow is still being measured. */
-const KIN_PAYLOAD_LEAST = 16 * 1024;
+const MUSTER_PAYLOAD_LEAST = 16 * 1024;
 /** No path is so narrow that smaller frames would pay. */
 const SMALLEST_PAYLOAD = 400;
 
@@ -49,7 +49,7 @@ export class Member {
   readonly #ports: MemberPorts;
   #settings: TotemSettings;
   /** Members that are known to be of our kind while the ring stands. */
-  #kin: readonly number[] = [];
+  #musterNodes: readonly number[] = [];
   #viewChanged = false;
   /** It has had quorum or another member since its start, so its node may run resources. */
   #hasTakenPart = false;
@@ -167,9 +167,9 @@ export class Member {
    */
   tune(settings: TotemSettings = this.#settings): void {
     this.#settings = settings;
-    this.transport?.setKin(this.#kin);
+    this.transport?.setMusterNodes(this.#musterNodes);
     const room = (this.transport?.kinPacketRoom ?? Infinity) - MCAST_HEADER_SIZE;
-    const suits = this.#kin.length > 1 && room >= KIN_PAYLOAD_LEAST;
+    const suits = this.#musterNodes.length > 1 && room >= MUSTER_PAYLOAD_LEAST;
     const payloadLimit = suits ? Math.min(settings.payloadLimit, room) : settings.payloadLimit;
     const datagram = (this.transport?.datagramRoom ?? Infinity) - MCAST_HEADER_SIZE;
     const payloadLeast = Math.min(
@@ -250,7 +250,7 @@ export class Member {
 
   #ringChanged(change: RingChange): void {
     const { ring, joined, left } = change;
-    this.#kin = [];
+    this.#musterNodes = [];
     this.tune();
     const came = joined.length > 0 ? ` joined: ${joined.join(" ")}` : "";
     const went = left.length > 0 ? ` left: ${left.join(" ")}` : "";
@@ -266,7 +266,7 @@ export class Member {
   }
 
   #synchronized(allMuster: boolean): void {
-    this.#kin = allMuster ? this.stack.totem.members : [];
+    this.#musterNodes = allMuster ? this.stack.totem.members : [];
     this.tune();
     this.#ports.log(
       "notice",

@@ -7,8 +7,8 @@ export interface Transport {
   broadcast(packet: Uint8Array, to: readonly number[], copies: number): void;
   flush(): void;
   /** These members of the ring are of our kind; large packets to them may take a shorter way. */
-  setKin(nodes: readonly number[]): void;
-  /** A new ring is forming: until the next kin is set, large packets may come from others too. */
+  setMusterNodes(nodes: readonly number[]): void;
+  /** A new ring is forming: until its members are known to be muster nodes, large packets may come from others too. */
   expectOthers?(): void;
   /** Bytes of one totem packet that suit the way to our kind; Infinity where it makes no odds. */
   readonly kinPacketRoom: number;

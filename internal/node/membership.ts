@@ -1,4 +1,4 @@
-import { CRM_FEATURE_SET, isTrue } from "../base/mod.ts";
+import { CRM_FEATURE_SET, isQuorumExclusive, isTrue } from "../base/mod.ts";
 import { propertiesOf, statesOf } from "../cib/mod.ts";
 import {
   type ClusterNode,
@@ -148,7 +148,7 @@ export class Membership {
     this.#parts.effects.toController({
       type: "quorum",
       quorate: quorum.quorate,
-      exclusive: 2 * quorum.neededVotes > quorum.expectedVotes,
+      exclusive: isQuorumExclusive(quorum),
       ring: quorum.members,
     });
   }

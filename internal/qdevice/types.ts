@@ -42,7 +42,7 @@ export interface Poll {
   ring: RingId;
   /** Null while the arbitrator has not decided. */
   casts: boolean | null;
-  /** The vote lapses after this time unless another poll renews it. */
+  /** The vote expires after this time unless another poll renews it. */
   validMs: number;
   connected: boolean;
 }

@@ -2,7 +2,10 @@ import { z } from "zod";
 import { Health, type Site } from "../work/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
-/** What a node keeps on its disk about its own turn. A newer release may have to read it after the reboot. */
+/**
+ * What a node keeps on its disk about its own turn. A newer release may have to read it after the
+ * reboot.
+ */
 export const Note = z.object({
   /** Names the run. */
   started: z.string(),
@@ -15,10 +18,15 @@ export const Note = z.object({
 });
 export type Note = z.infer<typeof Note>;
 
-/** The node on which a worker runs. Each action resolves to null, or to the reason of its failure. */
+/**
+ * The node on which a worker runs. Each action resolves to null, or to the reason of its failure.
+ */
 export interface Machine extends Site {
   bootId: string;
-  /** Applies `change` to the current CIB in one step. False if it returns false, or if the CIB cannot be written. */
+  /**
+   * Applies `change` to the current CIB in one step. False if it returns false, or if the CIB
+   * cannot be written.
+   */
   edit(change: (cib: Element) => boolean): Promise<boolean>;
   readNote(): Note | null;
   writeNote(note: Note): void;

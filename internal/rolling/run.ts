@@ -1,4 +1,7 @@
-/** A rolling restart as the CIB records it: cluster properties in a set of their own, on which no engine acts. */
+/**
+ * A rolling restart as the CIB records it: cluster properties in a set of their own, on which no
+ * engine acts.
+ */
 import { z } from "zod";
 import { ROLLING_SET, rollingValue } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
@@ -26,14 +29,14 @@ export const Settings = z.object({
 export type Settings = z.output<typeof Settings>;
 
 const Run = Settings.extend({
-  /** When it was started. That also tells it from other runs. */
+  /** When the run was started. That also tells it from other runs. */
   started: z.string(),
   state: z.enum(["running", "cancelling", "stopped", "cancelled", "finished"]),
   done: Names,
-  /** It is the turn of the first. */
+  /** The nodes that have yet to be restarted. It is the turn of the first. */
   pending: Names,
   step: z.enum(["check", "drain", "script", "restart", "recover"]),
-  /** Why it has stopped. */
+  /** Why the run has stopped. */
   reason: z.string(),
 });
 export type Run = z.output<typeof Run>;
@@ -60,7 +63,9 @@ export function isActive({ state }: Run): boolean {
   return state === "running" || state === "cancelling";
 }
 
-/** A node whose turn has begun is brought back first. A second cancellation does not wait for that. */
+/**
+ * A node whose turn has begun is brought back first. A second cancellation does not wait for that.
+ */
 export function cancelled(run: Run): Run {
   return {
     ...run,

@@ -43,7 +43,10 @@ function isSameStep(known: Run, current: Run | null): current is Run {
   );
 }
 
-/** Changes the run, and with it the standby of the node whose turn it is. False if the run is no longer at that step. */
+/**
+ * Changes the run, and with it the standby of the node whose turn it is. False if the run is no
+ * longer at that step.
+ */
 export function changeRun(
   machine: Machine,
   known: Run,
@@ -60,7 +63,9 @@ export function changeRun(
   });
 }
 
-/** Carries out the turn up to the node's restart, or from there to its end. A failure stops the run. */
+/**
+ * Carries out the turn up to the node's restart, or from there to its end. A failure stops the run.
+ */
 export function takeTurn(machine: Machine, run: Run, now: Snapshot): Promise<void> {
   return new Turn(machine, run, now).take();
 }
@@ -168,7 +173,10 @@ class Turn {
     );
   }
 
-  /** The node is checked while it is in standby. It returns regardless if a service needs it, or if something else has failed. */
+  /**
+   * The node is checked while it is in standby. It returns regardless if a service needs it, or if
+   * something else has failed.
+   */
   async #comeBack(before: Health): Promise<void> {
     await this.#enter("recover");
     const served = before.resources.flatMap(({ id, serving }) => (serving ? id : []));

@@ -8,10 +8,16 @@ import { isActive, type Run, readRun } from "./run.ts";
 import { progressLine, summaryLines } from "./text.ts";
 import { changeRun, takeTurn } from "./turn.ts";
 
-/** The states of the nodes may have been read just before a step began, so the first look at it proves nothing. */
+/**
+ * The states of the nodes may have been read just before a step began, so the first look at it
+ * proves nothing.
+ */
 const NEW_STEP_MS = 3_000;
 
-/** Resolves when the run has ended or stopped, or this node has been out of the cluster for too long. */
+/**
+ * Resolves when the run has ended or stopped, or this node has been out of the cluster for too
+ * long.
+ */
 export async function work(machine: Machine): Promise<void> {
   let seen = { line: "", sinceMs: 0 };
   let contactMs = machine.elapsedMs();
@@ -44,7 +50,10 @@ function hasCurrentCib({ facts: { quorate, dc, nodes, seenFrom } }: Snapshot): b
   return quorate && dc !== null && ["online", "standby", "maintenance"].includes(state);
 }
 
-/** Also where the cluster is not enabled at boot, and if the run has stopped meanwhile: the others need the vote. */
+/**
+ * Starts the cluster on this node after its turn. That is also done where the cluster is not
+ * enabled at boot, and if the run has stopped meanwhile, because the others need the vote.
+ */
 async function startIfDown(machine: Machine): Promise<void> {
   const note = machine.readNote();
   if (note?.isDown !== true) return;

@@ -16,7 +16,7 @@ import { doubleRuns, schedule, type WorkingSet } from "../scheduler/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import type { Line } from "./line.ts";
 import { is, type Remark } from "./line.ts";
-import { idOf, type Snapshot, snapshotOf } from "./snapshot.ts";
+import { idOf, type Snapshot, stateAtDecision } from "./snapshot.ts";
 import type { NodeRecords, Saved } from "./types.ts";
 
 /** A run as the log tells it. */
@@ -183,7 +183,7 @@ function replay(input: Saved, byFirstRelease: boolean): Replayed {
   const cib = cibOf(input);
   const { graph, working } = scheduleAt(cib, input, byFirstRelease);
   const disturbed = disturbancesOf(working).map(({ resource }) => idOf(resource));
-  const snapshot = snapshotOf(cib, working);
+  const snapshot = stateAtDecision(cib, working);
   // A copy, since each name that was cut from the document would keep all of it in memory.
   return structuredClone({
     decided: actionsOf(graph),

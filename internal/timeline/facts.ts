@@ -33,7 +33,7 @@ export interface Facts extends ConfigurationHistory, Pick<Timeline, "clock"> {
 const DECISION_MS = 60_000;
 
 /** `nowMs`: when the files were read. */
-export function factsOf(parts: NodeRecords[], nowMs: number): Facts {
+export function timelineFactsOf(parts: NodeRecords[], nowMs: number): Facts {
   const remarks: Message[] = [];
   const remark = (message: Message): void => void remarks.push(message);
   const log = new MergedLog();

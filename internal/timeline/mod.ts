@@ -1,6 +1,6 @@
 export { changeHistory } from "./change-history.ts";
 export { type Decision, wasNotBegun } from "./decisions.ts";
-export { type Facts, factsOf } from "./facts.ts";
+export { type Facts, timelineFactsOf } from "./facts.ts";
 export { downtimeText, incidentsOf, withSentences } from "./incidents.ts";
 export { lastRunOf } from "./last-run.ts";
 export { linesOf } from "./log-lines.ts";

@@ -30,7 +30,7 @@ export interface Snapshot {
   tickets: Map<string, string>;
 }
 
-export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
+export function stateAtDecision(cib: Element, working: WorkingSet): Snapshot {
   const online = working.nodes.filter(isUp);
   const primitives = working.resources.flatMap(primitivesOf);
   const active = primitives.flatMap((resource) =>

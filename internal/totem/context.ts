@@ -135,7 +135,7 @@ export class Context {
   lossShare = 0;
 
   /** Members of the last complete ring when all were of our kind. */
-  kin: NodeSet = [];
+  musterNodes: NodeSet = [];
   /** When each of them was last heard itself. */
   readonly heard = new Map<number, number>();
   longestGap = 0;

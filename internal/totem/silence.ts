@@ -1,6 +1,6 @@
 /**
  * A silent member is reported long before the ring would give it up, so that somebody can look for
- * evidence that it is dead. Only that evidence shortens the wait. It needs the signs of life of kin.ts,
+ * evidence that it is dead. Only that evidence shortens the wait. It needs the messages of signs-of-life.ts,
  * so a ring with a Corosync in it reports nothing.
  */
 import type { Silence } from "../ports/mod.ts";
@@ -21,7 +21,7 @@ export function lastHeard(c: Context, node: number): number | null {
 /** Reports the silences that have reached one of their lengths since the time `before`. */
 export function reportSilences(c: Context, before: number): void {
   const { token } = c.settings;
-  for (const nodeId of c.kin) {
+  for (const nodeId of c.musterNodes) {
     const heardAt = lastHeard(c, nodeId);
     if (heardAt === null) continue;
     const reached = (share: number): boolean =>

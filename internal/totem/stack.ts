@@ -189,7 +189,7 @@ export class RingStack {
       this.#ordinary.revokeCutMessage();
     }
     this.#assembly = this.#ordinaryIn;
-    this.totem.setKin(allMuster ? this.totem.members : []);
+    this.totem.setMusterNodes(allMuster ? this.totem.members : []);
     this.#fx.synchronized(allMuster);
   }
 

@@ -121,8 +121,8 @@ function noteActivity(c: Context, token: Token): void {
   // The others count one less: whoever finds the token resting at the representative knows to wake it.
   const spare = c.ring.rep === c.me ? 1 : 0;
   const idle = c.seqUnchanged >= c.settings.seqnoUnchanged + spare;
-  const kin = c.state === "operational" && c.kin.length > 1;
-  const settled = kin && c.settled >= SETTLED_ROTATIONS + spare;
+  const isAllMuster = c.state === "operational" && c.musterNodes.length > 1;
+  const settled = isAllMuster && c.settled >= SETTLED_ROTATIONS + spare;
   c.tokenHeld = idle || settled;
 }
 

@@ -24,9 +24,9 @@ import {
   sendLeave,
 } from "./gather.ts";
 import { cancelHold, handleHoldCancel, holdTimeout } from "./hold.ts";
-import { hear, setKin, signTimeout, silenceLimit } from "./kin.ts";
 import { plausibleCommitToken, plausibleJoin } from "./plausible.ts";
 import { restoreOldRing } from "./recovery.ts";
+import { hear, setMusterNodes, signTimeout, silenceLimit } from "./signs-of-life.ts";
 import { giveUpDead } from "./silence.ts";
 import { handleForeign, handleMcast, handleToken, mergeTimeout } from "./token.ts";
 import type { TotemSettings, TotemState, TotemStats } from "./types.ts";
@@ -96,15 +96,15 @@ export class Totem {
     };
   }
 
-  /** Every member of the ring is of our kind: see kin.ts. An empty list: they are not. */
-  setKin(members: readonly number[]): void {
-    setKin(this.#c, members);
+  /** The members, if all of them are muster nodes; else an empty list. See signs-of-life.ts. */
+  setMusterNodes(members: readonly number[]): void {
+    setMusterNodes(this.#c, members);
   }
 
   /** Silence after which a member is taken for dead; null while only the token tells. */
   get silenceLimitMs(): number | null {
     const c = this.#c;
-    return c.settings.quickDetection && c.kin.length > 1 ? silenceLimit(c) : null;
+    return c.settings.quickDetection && c.musterNodes.length > 1 ? silenceLimit(c) : null;
   }
 
   /** New timers take effect the next time each is armed. */

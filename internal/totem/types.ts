@@ -22,7 +22,7 @@ export interface TotemSettings {
   tokenWarning: number;
   /** The configured nodes; nobody else is listened to. Absent: everybody is. */
   listed?: NodeSet;
-  /** Among members of our own kind, notice a dead one early (see kin.ts). */
+  /** In a ring of muster nodes, notice a dead one early (see signs-of-life.ts). */
   quickDetection: boolean;
   /** Payload bytes of one packet: the network's frame less two multicast headers. */
   payloadLimit: number;

@@ -20,7 +20,10 @@ export interface Absence {
   after: WorkingSet;
 }
 
-/** Unless the node is fenced, it goes into standby and then shuts down. */
+/**
+ * Forecasts the node's absence. Unless the node is fenced, it goes into standby and then shuts
+ * down.
+ */
 export function absenceOf(
   { cib, votes, time }: Snapshot,
   node: string,

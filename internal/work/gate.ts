@@ -1,4 +1,6 @@
-/** May this step of planned work be taken now? Every command asks here, before each of its steps. */
+/**
+ * May this step of planned work be taken now? Every command asks here, before each of its steps.
+ */
 
 import { type Job, otherJob } from "../cib/mod.ts";
 import { missMessage } from "../events/mod.ts";
@@ -27,7 +29,10 @@ export interface Step {
 type Question = Snapshot & Required<Omit<Step, "job">> & Pick<Step, "job"> & { absence(): Absence };
 type Objection = (question: Question) => Message | null;
 
-/** Each objection, the steps that it refuses, and those that it only warns of. A change may be the repair. */
+/**
+ * Each objection, the steps that it refuses, and those that it only warns of. A change may be the
+ * repair.
+ */
 const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["kind"][]][] = [
   [locked, ["move", "drain", "stop", "fence", "change"]],
   [critical, ["move", "drain", "fence"], ["change"]],
@@ -43,7 +48,10 @@ const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["ki
   [foundByCheck, ["move", "drain", "stop", "fence", "return"]],
 ];
 
-/** What speaks against a step. Each objection is worked out only when it is read, since forecasts take time. */
+/**
+ * What speaks against a step. Each objection is worked out only when it is read, since forecasts
+ * take time.
+ */
 export function* objections(
   now: Snapshot,
   step: Step,
@@ -95,7 +103,10 @@ function unfenceable({ facts: { seenFrom, fencing }, node }: Question): Message 
   return target?.fenceable === "no" ? say("work.no-device", { node }) : null;
 }
 
-/** The plan of a fencing shows the forecast's other warnings. */
+/**
+ * Refuses a step that the forecast warns of. For a fencing, only a lost quorum or a reset counts,
+ * because its plan shows the other warnings.
+ */
 function needed({ facts, kind, node, absence }: Question): Message | null {
   const { coded } = absence().forecast;
   const isFatal = coded.some(({ code }) => code === "quorum-lost" || code === "watchdog-reset");
@@ -112,7 +123,10 @@ function noOtherPlace({ working, node, expendable, absence }: Question): Message
   return lost.length === 0 ? null : say("work.no-place", { node, lost });
 }
 
-/** The scheduler takes a node that fails a check if it is the only one left, so no forecast shows this. */
+/**
+ * Refuses a step that would send a service to nodes that all fail its check. No forecast shows
+ * that, because the scheduler takes such a node if no other is left.
+ */
 function noHealthyPlace(question: Question): Message | null {
   const { facts, kind, node, expendable } = question;
   const needed = servicesIn(question, expendable);

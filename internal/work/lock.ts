@@ -1,4 +1,7 @@
-/** The lock that keeps planned jobs apart. The scheduler never reads it, so no failover waits for it. */
+/**
+ * The lock that keeps planned jobs apart. The scheduler never reads it, so no failover waits for
+ * it.
+ */
 import { err, ok, type Result } from "../base/mod.ts";
 import { JOB_RECORD, type Job, LEASE_MS, leaseUntil, otherJob, sameElement } from "../cib/mod.ts";
 import { english } from "../messages/mod.ts";
@@ -29,7 +32,10 @@ export interface Lock extends Job {
   leaseEndMs(): number;
   /** Changes the CIB, but never during a renewal. */
   edit(change: (cib: Element) => void): Promise<Result<null>>;
-  /** From now on, the leases of these elements are renewed with the lock. Resolves when no earlier renewal is under way. */
+  /**
+   * From now on, the leases of these elements are renewed with the lock. Resolves when no earlier
+   * renewal is under way.
+   */
   keep(leased: (cib: Element) => Element[]): Promise<unknown>;
 }
 

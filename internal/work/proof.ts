@@ -38,7 +38,10 @@ function instancesIn(working: WorkingSet): Instance[] {
 /** Follows the services that start, change their role or get a check after `before`. */
 export class Watch {
   #sinceMs: Map<string, number>;
-  /** What has failed since before the job may be what the job is to repair. */
+  /**
+   * The services that were failing before the job. They need not pass, because the job may be what
+   * is to repair them.
+   */
   readonly #excused: Set<string>;
   readonly #watchMs: number;
 

@@ -18,7 +18,9 @@ import {
 } from "../status/mod.ts";
 import { isInStandby, isUp, type Snapshot } from "./snapshot.ts";
 
-/** The cluster before a job. It is stored, and release 0.4.0 stored it without the check's findings. */
+/**
+ * The cluster before a job. It is stored, and release 0.4.0 stored it without the check's findings.
+ */
 export const Health = Overview.omit({
   health: true,
   verdict: true,
@@ -62,7 +64,10 @@ export function* lostSince(before: Health, now: Snapshot, fenced?: string): Gene
   if (!now.idle) yield say("work.busy");
 }
 
-/** Acknowledged findings count too, and so do failures that the cluster has repaired. */
+/**
+ * The findings of the status that are new. Acknowledged findings count too, and so do failures that
+ * the cluster has repaired.
+ */
 function newInState(before: Facts, now: Facts): Finding[] {
   const findingsOf = (facts: Facts): Finding[] =>
     judge({ ...facts, acknowledged: [] }).findings.filter(
@@ -81,7 +86,10 @@ function newInState(before: Facts, now: Facts): Finding[] {
   return [...findingsOf(now).filter((each) => !known.has(keyOf(each))), ...thinned];
 }
 
-/** Without a current check from before to compare with, only a node that cannot run a service counts. */
+/**
+ * The findings of `muster check` that are new. Without a current check from before the job to
+ * compare with, only a node that cannot run a service counts.
+ */
 export function newInCheck(before: Health, { facts, checked }: Snapshot): Finding[] {
   const known = before.checked ?? [finding("unchecked")];
   const isComparable = known.every(({ kind }) => kind !== "unchecked");

@@ -17,7 +17,7 @@ export interface Snapshot {
   checked?: Finding[] | undefined;
 }
 
-/** What a CIB alone tells. */
+/** The snapshot that a CIB alone gives, without the ring and the check. */
 export function snapshotOf(cib: Element, time: LocalTime, seenFrom = ""): Snapshot {
   const working = unpackStatus(cib, time);
   return { cib, working, facts: factsOf(working, seenFrom), votes: null, time, idle: true };
@@ -33,7 +33,10 @@ export function isInStandby({ nodes }: Facts, node: string): boolean {
   return nodes.some(({ name, standby }) => name === node && standby);
 }
 
-/** The ids of the primitives that run, without fence devices and without the resources or tags `except`. */
+/**
+ * The ids of the primitives that run, without fence devices and without the resources or tags
+ * `except`.
+ */
 export function servicesIn({ facts, working }: Snapshot, except: readonly string[] = []): string[] {
   const spared = primitivesMeant(working, except).map(({ xml }) => xml.id);
   return facts.resources.flatMap(({ id, agent, instances }) =>

@@ -30,13 +30,16 @@ export interface Site extends Clock {
 export interface Patience {
   /** How long the idle cluster may lack something. */
   withinMs: number;
-  /** That limit also runs while the cluster is busy or silent. */
+  /** `withinMs` also runs while the cluster is busy or silent. */
   isStrict?: boolean;
   /** Nothing may be lacking for this long. */
   steadyMs?: number;
 }
 
-/** The cluster once it lacks nothing, or else what it lacked last. `lacks` throws to end the wait at once. */
+/**
+ * The cluster once it lacks nothing, or else what it lacked last. `lacks` throws to end the wait at
+ * once.
+ */
 export async function until<T extends { idle: boolean; facts?: Facts | undefined }>(
   site: Clock & { look(): Promise<T | null> },
   lacks: (now: T) => string | null,
@@ -64,7 +67,10 @@ export async function until<T extends { idle: boolean; facts?: Facts | undefined
   }
 }
 
-/** The same, with the findings of a check that begins once nothing else is lacking. */
+/**
+ * Like {@link until}, but also judges the findings of a `muster check`, which begins once nothing
+ * else is lacking.
+ */
 export function untilChecked(
   site: Site,
   lacks: (now: Snapshot) => string | null,

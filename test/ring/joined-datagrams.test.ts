@@ -1,4 +1,4 @@
-/** The kernel may hand over several datagrams as one, which only those of our kin allow. */
+/** The kernel may hand over several datagrams as one, which only muster nodes allow. */
 import { expect, test } from "bun:test";
 import { join } from "node:path";
 import { hasNamespaces, inNamespace } from "../harness/network-namespace.ts";

@@ -77,7 +77,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   {
     name: "old-fencing-outlives-quorum",
     file: "node/watchdog/lease.ts",
-    from: "this.lapse.tick();",
+    from: "this.quorumLoss.tick();",
     to: "",
     test: [LEASE, "when quorum returns, a peer"],
   },
@@ -102,13 +102,13 @@ export const LEASE_BUGS: readonly Bug[] = [
   {
     name: "half-started-node-is-awaited",
     file: "node/adapters/controller.ts",
-    from: "pendingMs: this.#parts.lease.lapse.pendingMs,",
+    from: "pendingMs: this.#parts.lease.quorumLoss.pendingMs,",
     to: "",
     test: [LEASE, "whose ring runs without its engine"],
   },
   {
     name: "confirmation-is-forgotten",
-    file: "node/watchdog/lapse.ts",
+    file: "node/watchdog/quorum-loss.ts",
     from: "const CONFIRMATION_MS = 600_000;",
     to: "const CONFIRMATION_MS = 0;",
     test: [LEASE, "a confirmation by hand"],

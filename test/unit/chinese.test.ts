@@ -6,7 +6,7 @@ import { readIncident } from "../../internal/command-support/incident/file.ts";
 import { explainResource } from "../../internal/explain/mod.ts";
 import { chinese, english, type Message } from "../../internal/messages/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
-import { factsOf, timelineOf } from "../../internal/timeline/mod.ts";
+import { timelineFactsOf, timelineOf } from "../../internal/timeline/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
@@ -63,7 +63,7 @@ test("the timeline of a night with moves, a lost node and a failure is translate
   const { parts, savedMs } = await readIncident(
     `${import.meta.dir}/timeline/releases/0.2.0.incident`,
   );
-  const { outages, events, messages } = timelineOf(factsOf(parts, savedMs));
+  const { outages, events, messages } = timelineOf(timelineFactsOf(parts, savedMs));
   const texts = [
     ...messages.remarks,
     ...outages.flatMap(({ messages: { cause, response, remedy } }) => [

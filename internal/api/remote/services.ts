@@ -89,7 +89,7 @@ const ClusterVerb = z.object({
   name: NodeName.optional(),
 });
 
-/** `cluster_start` and its kin are the pcs commands, for this node, the named one or all. */
+/** `cluster_start` and the like are the pcs commands, for this node, the named one or all. */
 function clusterVerb(verb: string, right: Right): Route {
   return new Route(form, {
     right,

@@ -2,10 +2,10 @@
 import { withFreeText } from "../../messages/mod.ts";
 import {
   type Facts,
-  factsOf,
   type Incident,
   incidentsOf,
   lastRunOf,
+  timelineFactsOf,
   withSentences,
 } from "../../timeline/mod.ts";
 import { collectBackTo, fromTime } from "./collect.ts";
@@ -27,7 +27,7 @@ interface Logged {
 export async function readLogs(node: string, sinceMs: number): Promise<Logged | null> {
   try {
     const part = { ...(await collectBackTo(sinceMs, MOST_LOG_BYTES)), node, inputs: [] };
-    const facts = factsOf([{ ...part, history: [] }], Date.now());
+    const facts = timelineFactsOf([{ ...part, history: [] }], Date.now());
     const hasRecords = facts.lines.some(
       ({ ofRing, event }) => !ofRing && event?.kind !== "file-changed",
     );

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { ExitCode } from "../../base/mod.ts";
+import { ExitCode, isQuorumExclusive } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
 import { findNodeState, leftRunning } from "../../controller/mod.ts";
 import {
@@ -86,7 +86,7 @@ export class FencerAdapter {
 
   #bothSidesMayFence(): boolean {
     const { quorum } = this.#parts.membership;
-    if (quorum === null || 2 * quorum.neededVotes <= quorum.expectedVotes) return true;
+    if (quorum === null || !isQuorumExclusive(quorum)) return true;
     return propertiesOf(this.#parts).get("no-quorum-policy") === "ignore";
   }
 
@@ -159,7 +159,7 @@ export class FencerAdapter {
       );
       return leaving.exit(ExitCode.TEMPFAIL);
     }
-    if (record.delegate === HUMAN) this.#parts.lease.lapse.confirmedByHand(target);
+    if (record.delegate === HUMAN) this.#parts.lease.quorumLoss.confirmedByHand(target);
     if (action !== "on") this.#expel(record);
     if (action !== "on" && target !== options.nodeName && this.#isClusterNode(target))
       this.#parts.group.fenced(target);

@@ -32,9 +32,9 @@ function withoutBlank(offers: ReadonlyMap<MemberKey, Offer>): ReadonlyMap<Member
   const all = [...offers.values()];
   // Members of an older version would come to another end.
   if (all.some(({ blank }) => blank === undefined)) return offers;
-  const isOutdone = (offer: Offer): boolean =>
+  const hasBetterPeer = (offer: Offer): boolean =>
     all.some((other) => !other.blank && compareBaselines(epochsOf(other), epochsOf(offer)) > 0);
-  return new Map([...offers].filter(([, offer]) => !(offer.blank && isOutdone(offer))));
+  return new Map([...offers].filter(([, offer]) => !(offer.blank && hasBetterPeer(offer))));
 }
 
 /**

@@ -19,7 +19,10 @@ import { isInMaintenance, isManaged } from "../watched-services.ts";
 import { lastingChange, lastingValue } from "./lasting-attribute.ts";
 
 const MARK = "#left-running";
-/** An engine that has set marks has asked for its shutdown within this time, even if it has waited for its probes. */
+/**
+ * An engine that has set marks has asked for its shutdown within this time, even if it has waited
+ * for its probes.
+ */
 const ANNOUNCED_MS = 70_000;
 
 /** Whether that node's services may be running while its watchdog is off. */
@@ -34,14 +37,20 @@ export function mayBeDisarmed(parts: Parts, name: string): boolean {
   return !isArmed && !isDown(state);
 }
 
-/** Before this engine stops. It marks the other members too, because it would not hear of their stops. */
+/**
+ * Marks the nodes with unmanaged services before this engine stops. The other members are marked
+ * too, because this node would not hear of their stops.
+ */
 export function markBeforeStop(parts: Parts): void {
   if (parts.options.watchdog === null) return;
   for (const node of parts.membership.nodes())
     if (!isMarked(parts, node) && runsUnmanaged(parts, node)) setMark(parts, node, true);
 }
 
-/** Not if services stay here while this side has no quorum: a lost node may have it, and count on this watchdog. */
+/**
+ * Whether a stopping engine may turn the watchdog off. It may not if services stay here without
+ * quorum: a lost node may have quorum, and count on this watchdog.
+ */
 export function mayDisarm({ cib, executor, lease, membership, names }: Parts): boolean {
   const { quorum } = membership;
   if (!lease.isInEffect || quorum?.quorate || executor.local.services.length === 0) return true;
@@ -53,14 +62,14 @@ export function mayDisarm({ cib, executor, lease, membership, names }: Parts): b
 /** A node takes its own mark away, and the DC sees to those of the nodes that are down. */
 export class LeftRunningMarks {
   readonly #parts: Parts;
-  /** Since then this node has been marked, although every node would hear of its stop. */
+  /** Since when this node's mark has been needless, because every node would hear of its stop. */
   #needlessSinceMs: number | null = null;
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
-  /** With each feeding. */
+  /** To be called each time that the watchdog is due to be fed. */
   review(): void {
     const parts = this.#parts;
     const { cib, group, leadership, membership, names, options } = parts;
@@ -99,19 +108,19 @@ function setMark({ changes, cib }: Parts, node: ClusterNode, isOn: boolean): voi
   changes.own("client", [lastingChange(cib, node, MARK, isOn ? "true" : null)], null, null);
 }
 
-/** It has left in order, or was fenced. */
+/** Whether the node has left in order, or was fenced. */
 function isDown(state: Element | null): boolean {
   return state?.get("expected") === "down" && isZero(state.get("crmd"));
 }
 
-/** A stop of the cluster there would leave a service running. */
+/** Whether a stop of the cluster on that node would leave a service running. */
 function runsUnmanaged(parts: Parts, node: ClusterNode): boolean {
   return historiesOn(parts, node).some(
     (history) => showsRunning(history) && wouldStay(parts, node, withoutInstance(history.id)),
   );
 }
 
-/** The same, or such a service has yet to be probed there. */
+/** Whether that node runs an unmanaged service, or has yet to be probed for one. */
 function mayRunUnmanaged(parts: Parts, node: ClusterNode): boolean {
   const probed = new Set(historiesOn(parts, node).map(({ id }) => withoutInstance(id)));
   const isOpen = (primitive: Element): boolean =>
@@ -119,7 +128,10 @@ function mayRunUnmanaged(parts: Parts, node: ClusterNode): boolean {
   return runsUnmanaged(parts, node) || primitivesOf(parts).some(isOpen);
 }
 
-/** The parts of a bundle are not among the primitives. If they are unmanaged, the DC marks their node once it is down. */
+/**
+ * The parts of a bundle are not among the primitives. If they are unmanaged, the DC marks their
+ * node once it is down.
+ */
 function wouldStay(parts: Parts, { name }: ClusterNode, resource: string): boolean {
   if (propertiesOf(parts).get("maintenance-mode") || isInMaintenance(parts.cib, name)) return true;
   return primitivesOf(parts).some(({ id }) => id === resource) && !isManaged(parts, name, resource);

@@ -20,12 +20,18 @@ import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { bringsUp } from "../stray-copies.ts";
 
-/** A probe that has found something is repeated after this pause, and so often. The reset comes before that ends. */
+/**
+ * A probe that has found something is repeated after this pause, and so often. The reset comes
+ * before that ends.
+ */
 const AGAIN = { afterMs: 1_000, times: 20 };
-/** The news that it has been fenced can reach a node just after its return. It then has to know that it is empty. */
+/**
+ * The news that it has been fenced can reach a node just after its return. It then has to know that
+ * it is empty.
+ */
 const KEPT_MS = 30_000;
 
-/** What one look has found of a resource. */
+/** What the probe of one resource has found. */
 interface Finding {
   /** Null if nothing of it is here. */
   doubt: string | null;
@@ -33,7 +39,7 @@ interface Finding {
   tries: number;
 }
 
-/** One time without the lease. */
+/** One period in which this node does not hold its lease. */
 interface Round {
   number: number;
   /** The scheduler's answer; null until it is there. */
@@ -51,21 +57,27 @@ export class Emptying {
   #rounds = 0;
   /** Null while the lease is not held. */
   #heldSinceMs: number | null = null;
-  /** The stops since the lease was last held. A resource can run where the scheduler never probes it. */
+  /**
+   * The stops since the lease was last held. A resource can run where the scheduler never probes
+   * it.
+   */
   readonly #stops = new Map<string, OperationRequest>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
-  /** The DC is to stop everything on this side: the watchdog would spare no frozen or demoted service. */
+  /**
+   * The DC is to stop everything on this side: the watchdog would spare no frozen or demoted
+   * service.
+   */
   get stopsAll(): boolean {
     const { lease, membership } = this.#parts;
     if (!lease.isInEffect || membership.quorum?.quorate === true) return false;
     return stopsWithoutQuorum(propertiesOf(this.#parts).get("no-quorum-policy"));
   }
 
-  /** Some member has yet to stop a service. */
+  /** Whether this side has to stop everything, and some member has yet to stop a service. */
   get isUrgent(): boolean {
     const { cib, executor, group } = this.#parts;
     if (!this.stopsAll) return false;
@@ -94,7 +106,7 @@ export class Emptying {
       if (finding === undefined && !stops.some((stop) => stop.resource === resource))
         return `the state of ${resource} is not known`;
     }
-    const others = [...statesOf(cib), ...lease.lapse.forgotten.values()].filter(
+    const others = [...statesOf(cib), ...lease.quorumLoss.forgotten.values()].filter(
       ({ id }) => id !== String(options.nodeId),
     );
     const [migrant] = mayArrive(round.look.migrants, others);
@@ -118,7 +130,7 @@ export class Emptying {
       .map(({ id }) => id);
   }
 
-  /** With each feeding. */
+  /** To be called each time that the watchdog is due to be fed. */
   tick(): void {
     const { cib, effects, executor, lease, membership, now, options } = this.#parts;
     if (!lease.isInEffect || lease.isHeld) {
@@ -137,14 +149,20 @@ export class Emptying {
     effects.emit({ type: "plan-look", round: this.#rounds, cib, node: options.nodeName });
   }
 
-  /** The scheduler's answer; null if it has failed, which leaves the doubt. */
+  /**
+   * Takes the scheduler's list of what to probe. Null means that the scheduler has failed, and the
+   * node then does not count as empty.
+   */
   planned(round: number, look: Look | null): void {
     if (look === null || this.#round?.number !== round) return;
     this.#round.look = { probes: look.probes.map(requestOf), migrants: look.migrants };
     this.#probe();
   }
 
-  /** What was seen before such an operation proves nothing. */
+  /**
+   * Discards the probes when an operation begins that can bring a service up, since what they have
+   * seen proves nothing any more.
+   */
   operationBegins(request: OperationRequest): void {
     if (!bringsUp(request)) return;
     const { isHeld, isInEffect } = this.#parts.lease;

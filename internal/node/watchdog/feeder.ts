@@ -57,7 +57,7 @@ export class Watchdog {
   readonly #timeoutMs: number;
   readonly #watcher: WatchdogOptions["watcher"];
   readonly #context: WatchdogContext;
-  /** Resources may run here: only quorum lets the device be fed. */
+  /** Resources may run on this node, so the device is fed only while the node has quorum. */
   #strict: boolean;
   #quorate = false;
   #expectedVotes = 0;
@@ -84,7 +84,7 @@ export class Watchdog {
     if (this.#quorate || (withDisks && quorum?.quorate === true)) this.#strict = true;
   }
 
-  /** It is time to feed the device, or not to. */
+  /** Feeds the device, unless this node has to be reset. The timer calls this. */
   due(): void {
     if (this.#watcher !== undefined) {
       this.#context.setTimer(Math.min(REPORT_MS, this.#timeoutMs / FEEDS));

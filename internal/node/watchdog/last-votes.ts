@@ -10,7 +10,9 @@ import type { Parts } from "../parts.ts";
 
 /** A ring that outlives its engine for this long is staying after all. */
 const RING_FOLLOWS_MS = 30_000;
-/** Services that nobody has worked on for this long are not going to be stopped, as in maintenance. */
+/**
+ * Services that nobody has worked on for this long are not going to be stopped, as in maintenance.
+ */
 const QUIET_MS = 10_000;
 
 /**
@@ -33,7 +35,10 @@ export class LastVotes {
     return [...this.#leaving.keys()];
   }
 
-  /** The DC is to decide as if quorum were lost already, and to stop everything: the watchdog would spare no frozen or demoted service. */
+  /**
+   * The DC is to decide as if quorum were lost already, and to stop everything: the watchdog would
+   * spare no frozen or demoted service.
+   */
   get endsQuorum(): boolean {
     return this.#endsQuorum;
   }
@@ -45,7 +50,10 @@ export class LastVotes {
     lease.ask();
   }
 
-  /** A node whose engine is back has been restarted. */
+  /**
+   * To be called when the members have agreed. A node whose engine is back has been restarted, and
+   * is no longer leaving.
+   */
   agreed(): void {
     for (const [nodeId, { stopping }] of this.#parts.group.offers())
       if (!stopping) this.#leaving.delete(nodeId);

@@ -1,8 +1,14 @@
-/** What a node says of its watchdog, and has to stay known while it is away. The configuration records that. */
+/**
+ * What a node says of its watchdog, and has to stay known while it is away. The configuration
+ * records that.
+ */
 import { type CibChange, type ClusterNode, nodeEntry } from "../../controller/mod.ts";
 import { Element } from "../../xml/mod.ts";
 
-/** The name begins with `#`; the rest of it is part of the ids. */
+/**
+ * Reads a permanent node attribute. Its `name` begins with `#`, and the rest of the name is part of
+ * the ids.
+ */
 export function lastingValue(cib: Element, nodeId: number, name: string): string | null {
   const entry = cib.first("configuration")?.first("nodes")?.child("node", String(nodeId));
   const pairs = entry?.descendants("nvpair") ?? [];

@@ -1,4 +1,7 @@
-/** A watchdog that is worse than its timeout says must stay known while its node is away, so the configuration records it. */
+/**
+ * A watchdog that is worse than its timeout says must stay known while its node is away, so the
+ * configuration records it.
+ */
 import { PROOF_ATTRIBUTE, proofIn, type WatchdogProof } from "../../sbd/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
@@ -11,7 +14,10 @@ export function lastingProof(cib: Element, nodeId: number): WatchdogProof | null
   return proofIn(lastingValue(cib, nodeId, PROOF_ATTRIBUTE));
 }
 
-/** The wait for an unproven watchdog covers any proof that this does not record. */
+/**
+ * Records a watchdog that is slow or has failed its test. A good proof needs no record, because the
+ * wait for an unproven watchdog covers it.
+ */
 export function recordLastingProof({ changes, cib, names, options }: Parts): void {
   const { nodeId, watchdog, watchdogProof: proof = null } = options;
   const isBad = proof === "failed" || Number(proof) > SLOW * (watchdog?.timeoutMs ?? Infinity);

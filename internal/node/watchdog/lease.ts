@@ -1,23 +1,26 @@
-import { assert, ExitCode } from "../../base/mod.ts";
+import { assert, ExitCode, isQuorumExclusive } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
 import { findNodeState, nodeStateUpdate } from "../../controller/mod.ts";
 import type { RingContact } from "../../ports/mod.ts";
 import { LEASE_ATTRIBUTE, leaseMs, PROOF_ATTRIBUTE } from "../../sbd/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
-import { Lapse } from "./lapse.ts";
 import { recordLastingProof } from "./lasting-proof.ts";
+import { QuorumLoss } from "./quorum-loss.ts";
 
 /** A question that the ring has not answered within this time is asked again. */
 const ANSWER_MS = 2_000;
 const STEPS_UP = ["start", "promote", "migrate_from"];
 
-/** For how long this node is entitled to run services. The steps are those of "Why fencing by watchdog is safe" in internal/README.md. */
+/**
+ * For how long this node is entitled to run services. The steps are those of "Why fencing by
+ * watchdog is safe" in internal/README.md.
+ */
 export class Lease {
-  /** Until then, this node's ring is known to have been whole and quorate. */
+  /** The last moment at which this node's ring is known to have had all its members, and quorum. */
   confirmedMs = -Infinity;
   readonly #parts: Parts;
-  readonly lapse: Lapse;
+  readonly quorumLoss: QuorumLoss;
   #isConfigured = false;
   /** With `two_node`, both sides of a split have quorum. */
   #isExclusive = true;
@@ -32,7 +35,7 @@ export class Lease {
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.lapse = new Lapse(parts);
+    this.quorumLoss = new QuorumLoss(parts);
   }
 
   /** This node is fenced by its watchdog alone, and its ring and all its peers know these rules. */
@@ -57,7 +60,10 @@ export class Lease {
     return leaseMs(options.watchdog?.timeoutMs ?? 0, { tokenMs, consensusMs, deviceSyncMs });
   }
 
-  /** Step 2: for one lease from a confirmed moment, and only with quorum. */
+  /**
+   * Step 2: this node may run services for one lease from a confirmed moment, and only while it has
+   * quorum.
+   */
   get isHeld(): boolean {
     const { membership, now } = this.#parts;
     return (
@@ -81,12 +87,14 @@ export class Lease {
   }
 
   quorumChanged(): void {
-    const { neededVotes, expectedVotes } = this.#parts.membership.quorum!;
-    this.#isExclusive = 2 * neededVotes > expectedVotes;
+    this.#isExclusive = isQuorumExclusive(this.#parts.membership.quorum!);
     this.ask();
   }
 
-  /** The members have agreed. False if this node has learnt from them that it should long have been reset. */
+  /**
+   * To be called when the members have agreed on a CIB. False if they tell this node that it counts
+   * as fenced while it still runs services.
+   */
   mayJoin(): boolean {
     const { cib, effects, executor, fencer, group, leaving, options, watchdog } = this.#parts;
     const offers = group.offers();
@@ -112,7 +120,10 @@ export class Lease {
     return false;
   }
 
-  /** That node has outlived its fencing. If it leaves instead of joining, it has to be fenced again. */
+  /**
+   * Records that a node which has outlived its fencing is expected again. If it leaves instead of
+   * joining, it has to be fenced once more.
+   */
   #expect(nodeId: number): void {
     const { changes, names } = this.#parts;
     const input = nodeStateUpdate(
@@ -128,7 +139,10 @@ export class Lease {
     );
   }
 
-  /** The peers have deleted the attributes of a node that they lost. */
+  /**
+   * Announces this node's lease and proof again, because the peers delete the attributes of a node
+   * that they have lost.
+   */
   joined(): void {
     const { attributes, options } = this.#parts;
     if (options.watchdog && options.watchdogProof)
@@ -143,14 +157,14 @@ export class Lease {
     this.#announced = value;
   }
 
-  /** With each feeding. */
+  /** To be called each time that the watchdog is due to be fed. */
   tick(): void {
     const { effects, group, membership, now } = this.#parts;
     if (this.#isProofDue && group.synced && membership.quorum?.quorate) {
       this.#isProofDue = false;
       recordLastingProof(this.#parts);
     }
-    this.lapse.tick();
+    this.quorumLoss.tick();
     if (group.synced) this.#announce();
     if (now.monotonicMs - this.#askedMs > ANSWER_MS) this.ask();
     for (const transitionKey of this.#refused.splice(0))
@@ -178,14 +192,19 @@ export class Lease {
     resetWaits.answered(contact);
   }
 
-  /** Step 3: not while the peers may be counting down to this node's reset, which an empty node can outlive. */
+  /**
+   * Step 3: nothing may start while the peers may be waiting for this node's reset. An empty node
+   * outlives that wait, and would then count as fenced while it runs a service.
+   */
   get #mayStart(): boolean {
     const { fencer, options, watchdog } = this.#parts;
     if (watchdog !== null && fencer.isFencing(options.nodeName)) return false;
     return !this.isInEffect || this.isHeld;
   }
 
-  /** The DC hears of a refusal with the next feeding, so that it does not ask again without a pause. */
+  /**
+   * The DC hears of a refusal with the next feeding, so that it does not ask again without a pause.
+   */
   refuses(action: Element, transitionKey: string): boolean {
     if (this.#mayStart || !STEPS_UP.includes(action.get("operation") ?? "")) return false;
     if (action.first("primitive")?.get("class") === "stonith") return false;
@@ -198,7 +217,7 @@ export class Lease {
   }
 }
 
-/** Some resource, or the defaults, may have `requires=nothing`. */
+/** Whether some resource, or the defaults, have `requires=nothing`. */
 function startsWithoutQuorum(cib: Element): boolean {
   return (cib.first("configuration")?.descendants("meta_attributes") ?? [])
     .flatMap((set) => set.elements("nvpair"))

@@ -19,17 +19,20 @@ interface Terms {
   proof: WatchdogProof | null;
 }
 
-/** When another node is empty or reset for certain. The steps are those of the argument in internal/README.md. Maps are by node id. */
+/**
+ * When another node is empty or reset for certain. The steps are those of the argument in
+ * internal/README.md. Maps are by node id.
+ */
 export class ResetWaits {
   readonly #parts: Parts;
-  /** As they were when each engine was lost. */
+  /** Each node's terms as they were when its engine was lost. */
   readonly #lastTerms = new Map<number, Terms>();
   /** When each node last came into the ring, left it, or lost its engine. */
   readonly #movedMs = new Map<number, number>();
   /** When each node last said that it obeys a fencing order. */
   readonly #obeyedMs = new Map<number, number>();
   #quorateSinceMs = 0;
-  /** The last answer of the present ring. */
+  /** What the present ring has last said about its contact with the other nodes. */
   #contact: (RingContact & { atMs: number }) | null = null;
 
   constructor(parts: Parts) {
@@ -48,7 +51,7 @@ export class ResetWaits {
     this.#contact = { ...contact, atMs: this.#parts.now.monotonicMs };
   }
 
-  /** The DC is about to delete its attributes. */
+  /** Keeps the lost node's terms, because the DC is about to delete that node's attributes. */
   engineLost(nodeId: number): void {
     this.#movedMs.set(nodeId, this.#parts.now.monotonicMs);
     this.#lastTerms.set(nodeId, this.#announcedBy(nodeId));
@@ -109,7 +112,10 @@ export class ResetWaits {
       : "running";
   }
 
-  /** Since `lostMs`, this side has had quorum without that node. */
+  /**
+   * When the wait for a node outside the ring ends. Since `lostMs`, this side has had quorum
+   * without that node.
+   */
   #endAfterLoss(nodeId: number, lostMs: number, fullMs: number): number {
     if (this.#contact === null) return Infinity;
     const { lease, options } = this.#parts;

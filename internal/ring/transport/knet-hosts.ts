@@ -18,7 +18,7 @@ export function arrangeHosts(state: KnetState, assemblies: Assemblies): void {
       paths: pathsTo(state, nodeId),
       receiver: before?.receiver ?? new KnetReceiver(nodeId, assemblies),
       bulk: before?.bulk ?? new BulkReceiver(),
-      kin: before?.kin ?? false,
+      isMuster: before?.isMuster ?? false,
       spokenTo: before?.spokenTo ?? false,
       turn: 0,
     });

@@ -69,7 +69,7 @@ function needsRetired({ links }: KnetState, host: Host): boolean {
   const hasOther = host.paths.some(
     (path) => path.state.connected && !links.get(path.link)?.retired,
   );
-  return !hasOther && (host.kin || reachable(host));
+  return !hasOther && (host.isMuster || reachable(host));
 }
 
 function closeLink({ links, hosts }: KnetState, own: OwnLink): void {

@@ -29,27 +29,27 @@ export class KnetSender {
   /** Queued on the links until they are flushed. */
   send(hosts: Host[], packet: Uint8Array, broadcast: boolean, copies: number): void {
     const state = this.#state;
-    const kin: Path[] = [];
+    const musterPaths: Path[] = [];
     const others: Path[] = [];
     for (const host of hosts) {
-      const list = host.kin ? kin : others;
+      const list = host.isMuster ? musterPaths : others;
       for (const path of this.#choose(host, copies)) {
         path.stats.sent(KnetType.data, packet.length);
         // Chosen and lost, as on a wire that is cut: nobody knows before the pongs are missed.
         if (!state.ports.isCut(host.nodeId, path.address)) list.push(path);
       }
     }
-    if (kin.length + others.length === 0) {
+    if (musterPaths.length + others.length === 0) {
       state.count("dropped.unreachable");
       return;
     }
     state.stats.tx_uncompressed_packets += 1;
     if (state.keys.sealing.overhead !== null) state.stats.tx_crypt_packets += 1;
     state.seq = state.seq === 65535 ? 1 : state.seq + 1;
-    if (kin.length > 0) this.#sendWhole(kin, packet, broadcast);
+    if (musterPaths.length > 0) this.#sendWhole(musterPaths, packet, broadcast);
     if (others.length > 0) this.#sendFragments(others, packet, broadcast);
     if (state.seq % SEQ_REPORT === 0) {
-      for (const path of [...kin, ...others]) this.#watch.ping(path, false);
+      for (const path of [...musterPaths, ...others]) this.#watch.ping(path, false);
     }
     if (hosts.some((host) => !host.spokenTo && reachable(host))) this.#leap(hosts);
   }

@@ -34,7 +34,7 @@ export interface Host {
   receiver: KnetReceiver;
   bulk: BulkReceiver;
   /** The host is of our kind and in our ring. */
-  kin: boolean;
+  isMuster: boolean;
   /** It was sent a packet in this life. */
   spokenTo: boolean;
   /** For the rr policy. */

@@ -79,14 +79,14 @@ export class KnetTransport implements HostTransport {
     socket.joinRuns(this.#joinsRuns);
   }
 
-  #anyKin(): boolean {
-    return [...this.#state.hosts.values()].some((host) => host.kin);
+  #anyMusterNode(): boolean {
+    return [...this.#state.hosts.values()].some((host) => host.isMuster);
   }
 
-  setKin(nodes: readonly number[]): void {
-    const before = this.#anyKin();
-    for (const host of this.#state.hosts.values()) host.kin = nodes.includes(host.nodeId);
-    const now = this.#anyKin();
+  setMusterNodes(nodes: readonly number[]): void {
+    const before = this.#anyMusterNode();
+    for (const host of this.#state.hosts.values()) host.isMuster = nodes.includes(host.nodeId);
+    const now = this.#anyMusterNode();
     if (now !== before) this.#joinRuns(now);
   }
 
@@ -94,7 +94,7 @@ export class KnetTransport implements HostTransport {
     if (this.#joinsRuns) this.#joinRuns(false);
   }
 
-  /** Only among our kin: joined datagrams of others could not be told apart. */
+  /** Only among muster nodes: joined datagrams of others could not be told apart. */
   #joinRuns(on: boolean): void {
     this.#joinsRuns = on;
     for (const own of this.#state.links.values()) own.socket.joinRuns(on);

@@ -45,7 +45,7 @@ export abstract class UnsealedTransport implements HostTransport {
     this.peers.reconfigure(config);
   }
 
-  setKin(): void {}
+  setMusterNodes(): void {}
 
   prepare(): void {}
 

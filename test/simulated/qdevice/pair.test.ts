@@ -118,7 +118,7 @@ describe.each(["ffsplit", "lms"])("%s", (algorithm) => {
     expect(outcome()).toEqual({ fenced: [loser.name], lostQuorum: [loser.name], web: [winner] });
   });
 
-  test("the vote of a hung corosync-qdevice lapses also while a new ring waits for it", () => {
+  test("the vote of a hung corosync-qdevice expires also while a new ring waits for it", () => {
     const { cluster, devices, outcome } = pair(algorithm);
     cluster.fencingMs = 10_000;
     devices.setPaused(1, "process", true);

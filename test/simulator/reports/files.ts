@@ -1,6 +1,6 @@
 /** What a simulated machine would have on its disk for `muster status` and the alert to read. */
 import type { NodeEffect } from "../../../internal/node/mod.ts";
-import { type Facts, factsOf, type NodeRecords } from "../../../internal/timeline/mod.ts";
+import { type Facts, type NodeRecords, timelineFactsOf } from "../../../internal/timeline/mod.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
 import type { Machine } from "../machine.ts";
 
@@ -27,7 +27,7 @@ export class Files {
     const { name: node, clockMs: nowMs, disk } = this.#machine;
     const clock = { nowMs, zone: [{ sinceMs: 0, offset: 0 }] };
     const cib = printXml(disk.read().cib);
-    return factsOf(
+    return timelineFactsOf(
       [{ node, cib, history: [], inputs: [], log: [], events: this.#events, clock }],
       nowMs,
     );

@@ -13,7 +13,7 @@ export function bareTransport(
     kinPacketRoom: Infinity,
     datagramRoom: Infinity,
     flush: () => {},
-    setKin: () => {},
+    setMusterNodes: () => {},
     reconfigure: () => {},
     prepare: () => {},
   };

@@ -58,7 +58,7 @@ test.each([
     '<instance_attributes id="mine" score="9"><nvpair id-ref="other"/></instance_attributes>',
   ],
   ["a set", '<instance_attributes id-ref="shared"/>'],
-])("a hidden password is not outdone by a reference to %s", (_, reference) => {
+])("a hidden password is not overridden by a reference to %s", (_, reference) => {
   const refusal = (name: string) => {
     const shared = `<instance_attributes id="shared"><nvpair id="other" name="${name}" value="x"/></instance_attributes>`;
     const before = hiding("pw");

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { setPair } from "../../../internal/forecast/pairs.ts";
-import { factsOf, type NodeRecords } from "../../../internal/timeline/mod.ts";
+import { type NodeRecords, timelineFactsOf } from "../../../internal/timeline/mod.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
 import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
@@ -27,7 +27,9 @@ test("what waits behind a blocked stop is not missed in a complete transition", 
   });
   setPair(cib.byId("fs")!, "meta_attributes", "is-managed", "false");
   const part = decidedOn(cib, [STARTED, CALCULATED, [12, "Transition 1 (Complete=1): Complete"]]);
-  expect(factsOf([part], NOW_MS).decisions[0]?.absent).toEqual(["stop web_stop_0 on node1"]);
+  expect(timelineFactsOf([part], NOW_MS).decisions[0]?.absent).toEqual([
+    "stop web_stop_0 on node1",
+  ]);
 });
 
 test("a decision that was dropped before it began is no response to an outage", () => {
@@ -77,7 +79,7 @@ test("what waits behind a fencing that was given up is not missed", () => {
       [11, "Requesting fencing (reboot) of node node1"],
       [12, `Transition 1 (Complete=0, Failed=${failed}, Total=7): Complete`],
     ]);
-    return factsOf([part], NOW_MS).decisions[0]?.absent;
+    return timelineFactsOf([part], NOW_MS).decisions[0]?.absent;
   };
   expect(absent(0)?.join()).toContain("start db_start_0");
   expect(absent(1)).toEqual([]);

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { factsOf, type Saved } from "../../../internal/timeline/mod.ts";
+import { type Saved, timelineFactsOf } from "../../../internal/timeline/mod.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
@@ -116,7 +116,7 @@ const DOWN = { ...PENDING, in_ccm: "false" };
 
 test("a node joins with its engine, not with its ring", () => {
   const inputs = [input(1, "node2", DOWN), input(2, "node2", PENDING), input(3)];
-  const { news } = factsOf([{ ...records("node1", []), inputs }], NOW_MS);
+  const { news } = timelineFactsOf([{ ...records("node1", []), inputs }], NOW_MS);
   expect(news).toMatchObject([
     { atMs: BEGIN_MS + 3000, message: { code: "joined", values: { node: "node2" } } },
   ]);
@@ -128,7 +128,7 @@ test("the winner of a split has not joined after it", () => {
     { ...winner, inputs: [input(11, "node2", DOWN), input(40)] },
     { ...records("node2", [booted(39, "node2")]), inputs: [input(12, "node1", DOWN)] },
   ];
-  expect(factsOf(parts, NOW_MS).news).toMatchObject([
+  expect(timelineFactsOf(parts, NOW_MS).news).toMatchObject([
     { message: { code: "joined", values: { node: "node2" } } },
   ]);
 });

@@ -2,8 +2,8 @@ import { expect, test } from "bun:test";
 import {
   absencesSince,
   downtimeText,
-  factsOf,
   incidentsOf,
+  timelineFactsOf,
 } from "../../../internal/timeline/mod.ts";
 import { BEGIN_MS, NOW_MS, operation, records, type Said } from "./records.ts";
 
@@ -13,7 +13,7 @@ const crash: Said[] = [
   [103, "reboot of node3 by node1 for pacemaker-controld.9 succeeded"],
 ];
 const takeOver = operation(112, "web_start_0", "node2");
-const facts = (...said: Said[]) => factsOf([records("node1", said)], NOW_MS);
+const facts = (...said: Said[]) => timelineFactsOf([records("node1", said)], NOW_MS);
 const told = (said: Said[], sinceS = 0, untilS = Infinity) =>
   incidentsOf(facts(...said), BEGIN_MS + sinceS * 1000, BEGIN_MS + untilS * 1000).map(
     ({ cause, events, absences }) => [cause, ...events, ...absences.map(downtimeText)],

@@ -1,7 +1,7 @@
 /** Faults that come during other work, or during other faults. The simulator's yardstick has shown each of them. */
 import { expect, test } from "bun:test";
 import type { ClusterEvent, EventOf, StoredEvent } from "../../../internal/events/mod.ts";
-import { downtimeText, factsOf, incidentsOf } from "../../../internal/timeline/mod.ts";
+import { downtimeText, incidentsOf, timelineFactsOf } from "../../../internal/timeline/mod.ts";
 import { BEGIN_MS, NOW_MS, records, type Story, stored, timeline } from "./records.ts";
 
 function op(
@@ -40,10 +40,12 @@ function fenced(s: number, node: string): Story {
 /** Each incident that node a reports: its cause, and its outages in seconds. */
 function told(story: Story): string[][] {
   const s = (ms: number | null): string => (ms === null ? "" : String((ms - BEGIN_MS) / 1000));
-  return incidentsOf(factsOf([stored("a", story)], NOW_MS), BEGIN_MS).map(({ cause, absences }) => [
-    cause,
-    ...absences.map(({ service, fromMs, toMs }) => `${service} ${s(fromMs)}-${s(toMs)}`),
-  ]);
+  return incidentsOf(timelineFactsOf([stored("a", story)], NOW_MS), BEGIN_MS).map(
+    ({ cause, absences }) => [
+      cause,
+      ...absences.map(({ service, fromMs, toMs }) => `${service} ${s(fromMs)}-${s(toMs)}`),
+    ],
+  );
 }
 
 const silent = (node: string): string => `${node} stopped answering (power, crash or network)`;
@@ -85,7 +87,7 @@ test("a stop that fails on one node after the other is one incident for each nod
 test("a fencing is told in each incident that has asked for it", () => {
   const failures = ["web", "db"].map((id): Story[number] => [100, op("stop", id, "b", "failed")]);
   const incidents = incidentsOf(
-    factsOf([stored("a", [...failures, ...fenced(101, "b")])], NOW_MS),
+    timelineFactsOf([stored("a", [...failures, ...fenced(101, "b")])], NOW_MS),
     BEGIN_MS,
   );
   expect(incidents.map(({ events }) => events.at(-1))).toEqual(
@@ -124,7 +126,10 @@ test("an outage that a node has seen begin is not forgotten when that node loses
   const stopping = begun.toSpliced(2, 0, [99, op("stop", "web", "b", "began")]);
   expect(told([...stopping, ...away(), ...later])[0]).toEqual([silent("b"), "web 99-220"]);
   expect(told([...begun, ...away("b")])[0]).toEqual([silent("b")]);
-  const [taken] = incidentsOf(factsOf([stored("a", [...begun, ...away("c")])], NOW_MS), BEGIN_MS);
+  const [taken] = incidentsOf(
+    timelineFactsOf([stored("a", [...begun, ...away("c")])], NOW_MS),
+    BEGIN_MS,
+  );
   expect(taken?.absences.map(downtimeText)).toEqual([
     "web was down for at least 10.0 s (on b); this node did not see it come back",
   ]);

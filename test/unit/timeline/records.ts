@@ -1,9 +1,9 @@
 /** Files of nodes, written by hand. */
 import type { ClusterEvent } from "../../../internal/events/mod.ts";
 import {
-  factsOf,
   type NodeRecords,
   type Timeline,
+  timelineFactsOf,
   timelineOf,
 } from "../../../internal/timeline/mod.ts";
 
@@ -56,7 +56,7 @@ export function operation(s: number, key: string, node: string, end = "ended: OK
 }
 
 export function timeline(...parts: NodeRecords[]): Timeline {
-  return timelineOf(factsOf(parts, NOW_MS));
+  return timelineOf(timelineFactsOf(parts, NOW_MS));
 }
 
 /** `db 3-7`: away from the third second to the seventh. */

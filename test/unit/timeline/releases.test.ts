@@ -6,7 +6,7 @@
 import { expect, test } from "bun:test";
 import { replay } from "../../../cmd/incident/replay.ts";
 import { readIncident } from "../../../internal/command-support/incident/file.ts";
-import { factsOf, timelineOf } from "../../../internal/timeline/mod.ts";
+import { timelineFactsOf, timelineOf } from "../../../internal/timeline/mod.ts";
 import { records, type Said, timeline } from "./records.ts";
 
 const RELEASES = ["0.1.0", "0.2.0"];
@@ -33,7 +33,7 @@ test.each(RELEASES)("an incident file of %s gives each outage with its cause", a
 test.each(RELEASES)("the logs of %s alone give the same outages", async (release) => {
   const { parts, savedMs } = await incidentOf(release);
   const logs = parts.map((part) => ({ ...part, cib: null, history: [], inputs: [] }));
-  const { outages } = timelineOf(factsOf(logs, savedMs));
+  const { outages } = timelineOf(timelineFactsOf(logs, savedMs));
   const times = outages.flatMap(({ absences }) => absences.map((each) => each.times));
   expect(times.reduce((sum, each) => sum + each)).toBe(5);
   expect(outages[0]!.cause).toStartWith("the monitor of web on node2");

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { setPair } from "../../../internal/forecast/pairs.ts";
-import { factsOf } from "../../../internal/timeline/mod.ts";
+import { timelineFactsOf } from "../../../internal/timeline/mod.ts";
 import { newsBetween, type Snapshot } from "../../../internal/timeline/snapshot.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, withRemote } from "../../harness/paper-cluster.ts";
@@ -11,7 +11,7 @@ const CALCULATED: Said = [2, "Calculated transition 1, saving inputs in /x/pe-in
 function replayed(cib: Element, said: Said[] = []) {
   const inputs = [{ file: "pe-input-1.zst", savedMs: BEGIN_MS, xml: printXml(cib) }];
   const part = records("node1", [operation(1, "a_start_0", "far"), CALCULATED, ...said]);
-  return factsOf([{ ...part, inputs }], NOW_MS).decisions[0]!;
+  return timelineFactsOf([{ ...part, inputs }], NOW_MS).decisions[0]!;
 }
 
 test("the loss of a remote node is one outage, from when it fell silent", () => {

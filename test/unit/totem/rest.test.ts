@@ -12,7 +12,7 @@ test("what is sent while the token goes to its rest does not wait for the hold t
   world.queue.runUntil(SETTLED_MS);
   for (const { stack } of world.up.values()) {
     stack.totem.reconfigure({ ...SIM_SETTINGS, quickDetection: true });
-    stack.totem.setKin(NODES);
+    stack.totem.setMusterNodes(NODES);
   }
   // One sender, and the ring at rest or about to be: nobody else wakes the token.
   const sender = world.up.get(2)!;

@@ -1,5 +1,5 @@
 /**
- * Quicker detection among our own kind. Where every member of the ring announced itself as muster,
+ * Quicker detection in a ring of muster nodes. Where every member of the ring announced itself as muster,
  * members send each other a sign of life (a merge detect of their own ring: everybody else, stock
  * Corosync too, ignores it). With `quickDetection`, who is silent for a share of the token timeout is
  * failed at once, instead of after token timeout and consensus timeout. A pause of the network then
@@ -25,7 +25,7 @@ const GAP_DECAY = 0.999;
 
 function signInterval(c: Context): number {
   const byToken = (c.settings.token * SHORTEST_SHARE) / SIGNS;
-  return Math.max(5, Math.min(byToken, SLOWEST_MS_PER_MEMBER * c.kin.length));
+  return Math.max(5, Math.min(byToken, SLOWEST_MS_PER_MEMBER * c.musterNodes.length));
 }
 
 /** How long a member may be silent before it counts as dead, in milliseconds. */
@@ -36,12 +36,12 @@ export function silenceLimit(c: Context): number {
 }
 
 /** All of these are our kind; with an empty set no signs are sent or expected. */
-export function setKin(c: Context, kin: NodeSet): void {
-  c.kin = kin;
+export function setMusterNodes(c: Context, musterNodes: NodeSet): void {
+  c.musterNodes = musterNodes;
   c.heard.clear();
-  for (const node of c.kin) c.heard.set(node, c.now);
+  for (const node of c.musterNodes) c.heard.set(node, c.now);
   c.signsEveryMs = signInterval(c);
-  c.timers.sign = c.kin.length > 1 ? c.now + c.signsEveryMs : Infinity;
+  c.timers.sign = c.musterNodes.length > 1 ? c.now + c.signsEveryMs : Infinity;
 }
 
 /** A packet that this node itself has sent just now. */
@@ -79,7 +79,7 @@ export function signTimeout(c: Context): void {
   reportSilences(c, before);
   if (!c.settings.quickDetection) return;
   const limit = silenceLimit(c);
-  const silent = c.kin.filter((node) => c.now - (lastHeard(c, node) ?? c.now) > limit);
+  const silent = c.musterNodes.filter((node) => c.now - (lastHeard(c, node) ?? c.now) > limit);
   if (silent.length === 0) return;
   c.out.log("notice", `no sign of life from node ${silent.join(" ")} for ${Math.round(limit)} ms`);
   c.stats.silenced += silent.length;

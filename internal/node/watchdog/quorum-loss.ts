@@ -4,17 +4,29 @@ import { findNodeState, isZero, leftWithServices, nodeStatePath } from "../../co
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 
-/** An administrator's word that a node is off holds this long without quorum. Later, somebody may have powered it on. */
+/**
+ * An administrator's word that a node is off holds this long without quorum. Later, somebody may
+ * have powered it on.
+ */
 const CONFIRMATION_MS = 600_000;
 
-/** A node that outlives its quorum forgets what a reset would have made it forget. This is step 7 of the argument in internal/README.md. */
-export class Lapse {
-  /** The states that were deleted in this lapse, by node id. They tell what was left running there. */
+/**
+ * A node that outlives its quorum forgets what a reset would have made it forget. This is step 7 of
+ * the argument in internal/README.md.
+ */
+export class QuorumLoss {
+  /**
+   * The states that were deleted since the quorum was lost, by node id. They tell what was left
+   * running there.
+   */
   readonly forgotten = new Map<number, Element>();
   readonly #parts: Parts;
-  /** When each node was confirmed to be off in this lapse, by name. */
+  /** When each node was confirmed to be off since the quorum was lost, by name. */
   readonly #confirmedMs = new Map<string, number>();
-  /** The last confirmed moment of the previous run. */
+  /**
+   * The lease's last confirmed moment when this node last began a new run, so that one loss of
+   * quorum begins only one.
+   */
   #endedMs = -Infinity;
 
   constructor(parts: Parts) {
@@ -22,7 +34,7 @@ export class Lapse {
   }
 
   /**
-   * How long the DC waits for the engine of an unseen node whose ring runs; undefined: as configured. Every lapse
+   * How long the DC waits for the engine of an unseen node whose ring runs; undefined: as configured. Every loss of quorum
    * makes such a node unseen again, and nothing starts until it is fenced. Waiting for its watchdog
    * does that node no harm, but a fence device would restart it whenever it is slow to boot.
    */
@@ -43,7 +55,7 @@ export class Lapse {
     if (this.#parts.lease.isInEffect) this.#confirmedMs.set(name, this.#parts.now.monotonicMs);
   }
 
-  /** With each feeding. */
+  /** To be called each time that the watchdog is due to be fed. */
   tick(): void {
     const { executor, fencer, group, lease } = this.#parts;
     if (!lease.isInEffect || !group.synced) return;
@@ -59,14 +71,20 @@ export class Lapse {
     group.lineage.beginRun();
   }
 
-  /** A ring that stands still reports no loss of quorum. */
+  /**
+   * Whether the other side may have fenced this node. The time counts too, because a ring that
+   * stands still reports no loss of quorum.
+   */
   get #mayCountAsFenced(): boolean {
     const { lease, membership, now, options } = this.#parts;
     const dueMs = lease.confirmedMs + lease.lengthMs + options.watchdog!.timeoutMs;
     return membership.quorum?.quorate !== true || (dueMs > -Infinity && now.monotonicMs > dueMs);
   }
 
-  /** A node that was down may have come up on the other side. One that is expected is fenced anyway. */
+  /**
+   * Forgets that absent nodes were down, since they may have come up on the other side. They are
+   * then fenced as unseen. A node that is expected as a member is fenced anyway.
+   */
   #forgetAbsentNodes(): void {
     const { changes, cib, group, leadership, membership, names, now } = this.#parts;
     for (const node of names.configured) {
