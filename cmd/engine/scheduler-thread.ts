@@ -39,6 +39,7 @@ export function schedulerThread(
     }),
   );
   let begunMs = -Infinity;
+  let wereBarred = new Map<string, unknown>();
   const decide = async (run: number, cib: Element, time: LocalTime): Promise<void> => {
     const job = { cib: printXml(cib), time };
     const properties = propertiesAt(cib, localDate(time));
@@ -53,6 +54,9 @@ export function schedulerThread(
     const copy = withBzip2Copy && path !== null ? bzip2CopyOf(path) : null;
     history?.calculated(run, copy, decided.graph?.includes("<synapse") === true);
     for (const each of decided.twice ?? []) record(log, { kind: "ran-twice", ...each });
+    const barred = new Map(decided.barred?.map((each) => [`${each.resource} ${each.node}`, each]));
+    for (const [key, event] of barred) if (!wereBarred.has(key)) record(log, event);
+    wereBarred = barred;
     for (const alarm of decided.alarms ?? []) log.write("error", alarm);
     deliver(run, decided, done);
   };

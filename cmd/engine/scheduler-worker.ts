@@ -2,13 +2,18 @@
 
 import type { LocalTime } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
+import type { EventOf } from "../../internal/events/mod.ts";
 import { serveJobs } from "../../internal/host/daemon/mod.ts";
 import {
   concessionNotices,
   doubleRuns,
+  failCount,
   type Look,
   lookOf,
+  nextTryS,
+  primitivesOf,
   schedule,
+  type WorkingSet,
 } from "../../internal/scheduler/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 
@@ -27,6 +32,7 @@ export interface ScheduleDone {
   alarms?: string[];
   look?: Look | null;
   twice?: { resource: string; nodes: string[] }[];
+  barred?: EventOf<"threshold-reached">[];
 }
 
 const MOST_ALARMS = 100;
@@ -50,11 +56,31 @@ function decide({ cib: text, time, lookOn }: ScheduleJob): ScheduleDone {
       .slice(0, MOST_ALARMS)
       .map(({ resource, nodes }) => ({ resource: resource.id, nodes }));
     const alarms = [...checked(result), ...concessionNotices(result.working)].slice(0, MOST_ALARMS);
-    return { graph: graph + decoder.decode(), error: null, alarms, twice };
+    return {
+      graph: graph + decoder.decode(),
+      error: null,
+      alarms,
+      twice,
+      barred: barredIn(result.working),
+    };
   } catch (error) {
     const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return { graph: null, error: why };
   }
+}
+
+/** Where failures keep a resource off a node. One that tries again by itself only pauses. */
+function barredIn(working: WorkingSet): EventOf<"threshold-reached">[] {
+  const barred: EventOf<"threshold-reached">[] = [];
+  for (const each of working.resources.flatMap(primitivesOf)) {
+    if (each.migrationThreshold === 0 || each.failureIgnored) continue;
+    for (const node of working.nodes) {
+      const { count } = failCount(working, node, each, { effective: true, fillers: true }, null);
+      if (count >= each.migrationThreshold && nextTryS(working, each) === 0)
+        barred.push({ kind: "threshold-reached", resource: each.top().id, node: node.name });
+    }
+  }
+  return barred.slice(0, MOST_ALARMS);
 }
 
 /** A defect of the check must not keep the cluster from acting on the graph. */

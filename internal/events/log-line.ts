@@ -24,6 +24,7 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
   "node-lost": ({ kind, node }) => ["warning", say(kind, { node })],
   "engine-lost": ({ kind, node }) => ["warning", say(kind, { node })],
   "loss-recorded": ({ kind, node }) => ["notice", say(kind, { node })],
+  "peer-state": ({ node, state }) => ["debug", say(`peer-${state}`, { node })],
   "lost-services": ({ kind, ...values }) => ["info", say(kind, values)],
   "other-instances"({ kind, resource, instances }) {
     const places = instances.map(({ node, promoted }) => (promoted ? `${node} (promoted)` : node));
@@ -90,6 +91,7 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
     "error",
     say("active-twice", { resource, nodes: allOf(nodes) }),
   ],
+  "threshold-reached": ({ kind, resource, node }) => ["debug", say(kind, { resource, node })],
   "attribute-changed": ({ kind, name, node, from, to }) => [
     "debug",
     say(kind, { name, node, from: from ?? "unset", to: to ?? "unset" }),

@@ -1,7 +1,7 @@
 export { messageOf, record, recorded } from "./log-line.ts";
 export { MISSES, type Miss, missMessage } from "./misses.ts";
 export { faultOf, fencingMessage, HUMAN, isProbe, operationMessage } from "./outcomes.ts";
-export { ownTextOf, PacemakerLines, withOwnText } from "./pacemaker-lines.ts";
+export { hasPacemakerWording, ownTextOf, PacemakerLines, withOwnText } from "./pacemaker-lines.ts";
 export {
   type ClusterEvent,
   type EventOf,

@@ -2,6 +2,7 @@
  * Pacemaker's lines for results, failures, fencing and membership. Log watchers and support articles
  * search for its wording, so the log has it first, and our own line for the event behind it.
  */
+import { exitText } from "../base/mod.ts";
 import { isProbe } from "./outcomes.ts";
 import type { ClusterEvent, EventOf } from "./schema.ts";
 
@@ -28,6 +29,11 @@ export function ownTextOf(text: string): string {
   return at < 0 ? text : text.slice(at + `${MARK}: `.length);
 }
 
+/** Whether rules that were written for Pacemaker's log may search for this line. */
+export function hasPacemakerWording(text: string, event?: ClusterEvent): boolean {
+  return ownTextOf(text) !== text || event?.kind === "quorum";
+}
+
 function line(daemon: string, level: PacemakerLine["level"], text: string): PacemakerLine {
   return { program: `pacemaker-${daemon}`, level, text };
 }
@@ -36,7 +42,6 @@ function line(daemon: string, level: PacemakerLine["level"], text: string): Pace
 export class PacemakerLines {
   #self = "";
   #dc: string | null = null;
-  #members = new Set<string>();
 
   /** `date` is the present time, as `Sat Jan  2 07:05:27 2027`. */
   of(event: ClusterEvent, date: () => string): PacemakerLine[] {
@@ -47,14 +52,12 @@ export class PacemakerLines {
       case "dc":
         this.#dc = event.node;
         return [];
-      case "snapshot": {
-        const joined = event.members.filter((node) => !this.#members.has(node));
-        this.#members = new Set(event.members);
-        return joined.map((node) => line("controld", "notice", `Node ${node} state is now member`));
+      case "peer-state":
+        return [line("controld", "notice", `Node ${event.node} state is now ${event.state}`)];
+      case "threshold-reached": {
+        const text = `${event.resource} cannot run on ${event.node} due to reaching migration threshold (clean up resource to allow again)`;
+        return [line("schedulerd", "warning", text)];
       }
-      case "node-lost":
-        this.#members.delete(event.node);
-        return [line("controld", "warning", `Node ${event.node} state is now lost`)];
       case "operation":
         return event.phase === "began" ? [] : this.#ofResult(event, date);
       case "fencing-decided": {
@@ -88,10 +91,19 @@ export class PacemakerLines {
     // A probe fails wherever the agent is not installed, which need not matter.
     if (event.phase === "failed" && this.#dc === this.#self && !(isProbe(event) && rc === 5)) {
       const text = `Unexpected result (${result}${reason && `: ${reason}`}) was recorded for ${task} of ${resource} on ${node} at ${date()}`;
-      lines.push(line("schedulerd", "warning", text));
+      lines.push(line("schedulerd", "warning", text), ...ofUnexpected(event));
     }
     return lines;
   }
+}
+
+/** What no transition has ordered, such as `crm_resource --fail`, has no such line. */
+function ofUnexpected(event: EventOf<"operation">): PacemakerLine[] {
+  const [, action, transition, rc] = /^(\d+):(\d+):(\d+):/.exec(event.transition) ?? [];
+  if (action === undefined) return [];
+  const key = `${event.resource}_${event.task}_${event.intervalMs}`;
+  const text = `Transition ${transition} action ${action} (${key} on ${event.node}): expected '${exitText(Number(rc))}' but got '${event.result}'`;
+  return [line("controld", "notice", text)];
 }
 
 function ofFencing(event: EventOf<"fencing-ended">): PacemakerLine[] {

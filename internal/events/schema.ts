@@ -31,6 +31,8 @@ const ClusterEvent = z.discriminatedUnion("kind", [
   event("node-lost", { node }),
   event("engine-lost", { node }),
   event("loss-recorded", { node }),
+  // The ring's view, whether the node has left in order or not.
+  event("peer-state", { node, state: z.enum(["member", "lost"]) }),
   event("lost-services", { node, services: names }),
   event("other-instances", { resource: text, instances }),
   // What runs where when members have joined. `oldestMs`: for how long the oldest of their engines has run.
@@ -93,6 +95,7 @@ const ClusterEvent = z.discriminatedUnion("kind", [
     withheld: number.optional(),
   }),
   event("ran-twice", { resource: text, nodes: names }),
+  event("threshold-reached", { resource: text, node }),
   event("attribute-changed", { node, name: text, from: text.nullable(), to: text.nullable() }),
   // A health check, or the check of an address's network, has begun or ceased to be `failing`.
   event("check-changed", {

@@ -169,6 +169,7 @@ export class Membership {
   #tellRing(before: number[], now: number[]): void {
     const { alerts, effects, names } = this.#parts;
     const tell = (nodeId: number, state: "member" | "lost"): void => {
+      effects.record({ kind: "peer-state", node: names.byId(nodeId).name, state });
       alerts.node(names.byId(nodeId), state);
     };
     for (const nodeId of now) if (!before.includes(nodeId)) tell(nodeId, "member");

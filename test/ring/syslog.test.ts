@@ -28,7 +28,6 @@ test.skipIf(Bun.which("perl") === null)(
       ...process.env,
       MUSTER_ROOT: rings.root(1),
       PCMK_logfacility: "local5",
-      PCMK_logpriority: "info",
       PCSD_BIND_ADDR: rings.address(1),
     };
     for (const command of ["engine", "pcsd"]) {
@@ -46,6 +45,7 @@ test.skipIf(Bun.which("perl") === null)(
     const haveWritten = (): boolean => Object.keys(expected).every((name) => name in facilities());
     await until("lines of all of them", haveWritten, LIMIT_S);
     expect(facilities()).toMatchObject(expected);
+    expect(readFileSync(file, "utf8")).toMatch(/notice: Node \S+ state is now member/);
   },
   600_000,
 );

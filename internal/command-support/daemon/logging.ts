@@ -62,6 +62,8 @@ export function openLogging(program: string, settings: Settings): Logging {
       syslogFacility: syslogFacility(settings["PCMK_logfacility"] ?? ""),
       errorLevel:
         facility === "none" ? null : (PRIORITIES.get(settings["PCMK_logpriority"]) ?? "warning"),
+      // Most of them are notices, which Pacemaker sends by default.
+      passesPacemakerLines: facility !== "none" && !settings["PCMK_logpriority"],
     }),
     agentVariables: () => ({
       ...(facility === "none" ? {} : { HA_LOGFACILITY: facility }),

@@ -1,6 +1,6 @@
 import { hostname } from "node:os";
 import { DAEMON_FACILITY, printable } from "../../base/mod.ts";
-import { PacemakerLines, withOwnText } from "../../events/mod.ts";
+import { hasPacemakerWording, PacemakerLines, withOwnText } from "../../events/mod.ts";
 import type { Log, LogLevel } from "../../ports/mod.ts";
 import { localZone } from "../os/libc-zone.ts";
 import { eventLine } from "./event-store.ts";
@@ -27,6 +27,8 @@ export interface LogOptions {
   fileLevel: LogLevel;
   /** The least important level that goes to standard error (the journal); null for none. */
   errorLevel: LogLevel | null;
+  /** Lines in Pacemaker's wording go there whatever their level. */
+  passesPacemakerLines?: boolean;
   /** Those lines also go to syslog; where standard error is the journal, instead. */
   syslogFacility?: number | null;
   nodeName?: string;
@@ -59,10 +61,15 @@ export function openLog(options: LogOptions): DaemonLog {
       onFailure: ({ message }) =>
         journal.add(journalLine("error", `The log file cannot be written for now: ${message}`)),
     });
-  const write = (level: LogLevel, message: string, program = options.program): void => {
+  const write = (
+    level: LogLevel,
+    message: string,
+    program = options.program,
+    isWatched = false,
+  ): void => {
     const rank = ORDER.indexOf(level);
     if (rank <= fileRank) file?.add(fileLine(level, oneLine(message), program));
-    if (rank > errorRank) return;
+    if (rank > errorRank && !(isWatched && options.passesPacemakerLines)) return;
     if (!toSyslog({ ...options, program }, level, oneLine(message)))
       journal.add(journalLine(level, oneLine(message)));
   };
@@ -84,12 +91,13 @@ export function openLog(options: LogOptions): DaemonLog {
       if (event !== undefined) events?.add(eventLine(event));
       const lines = event === undefined ? [] : pacemaker.of(event, localDate);
       const standIn = level === "debug" || lines[0]?.isExtra ? undefined : lines[0];
-      if (standIn === undefined && admits(level, message)) write(level, message);
+      if (standIn === undefined && admits(level, message))
+        write(level, message, options.program, hasPacemakerWording(message, event));
       for (const line of lines) {
         const own = line === standIn ? message : "";
         // Pacemaker's line may have a date, so it is counted by ours.
         if (admits(line.level, own || `${line.program}: ${message}`))
-          write(line.level, withOwnText(line.text, own), line.program);
+          write(line.level, withOwnText(line.text, own), line.program, true);
       }
     },
     flush() {

@@ -44,12 +44,15 @@ const RESULT =
 const UNEXPECTED =
   /pacemaker-schedulerd \[\d+\] warning: Unexpected result \(Error occurred: no disk\) was recorded for start of web on node\d at \w{3} \w{3} /;
 
+const GOT =
+  /controld \[\d+\] notice: Transition 2 action 1 \(web_start_0 on node\d\): expected 'OK' but got 'Error occurred'/;
+
 test.each<[string, string, ClusterEvent, RegExp[]]>([
-  ["a failure on the DC", "node1", failed("node1"), [RESULT, UNEXPECTED]],
+  ["a failure on the DC", "node1", failed("node1"), [RESULT, UNEXPECTED, GOT]],
   ["a failure here", "node2", failed("node1"), [RESULT]],
-  ["the DC's news of a failure", "node1", failed("node2"), [UNEXPECTED]],
+  ["the DC's news of a failure", "node1", failed("node2"), [UNEXPECTED, GOT]],
   ["a bystander's", "node2", failed("node2"), [/pacemakerd \[\d+\] info: Operation web_start_0/]],
-  ["a lost node", "node2", { kind: "node-lost", node: "node3" }, [/Node node3 state is now lost/]],
+  ["a lost node", "node2", { kind: "node-lost", node: "node3" }, [/warning: Lost node3/]],
   [
     "a decision to fence",
     "node1",
@@ -68,27 +71,5 @@ test.each<[string, string, ClusterEvent, RegExp[]]>([
   const clock = { nowMs: Date.now(), zone: [{ sinceMs: 0, offset: 0 }] };
   expect(linesOf("node1", lines, clock, () => {}).map(({ text }) => text)).toEqual([
     recorded(event).message,
-  ]);
-});
-
-test("a node is named as a member when it joins, and again after its loss", async () => {
-  const snapshot = (...members: string[]): ClusterEvent => ({
-    kind: "snapshot",
-    members,
-    oldestMs: 0,
-    instances: [],
-  });
-  const lines = await logOf(
-    "node1",
-    snapshot("a"),
-    snapshot("a", "b"),
-    { kind: "node-lost", node: "a" },
-    snapshot("a", "b"),
-  );
-  expect(lines.map((line) => /Node (\w state is now \w+)/.exec(line)![1])).toEqual([
-    "a state is now member",
-    "b state is now member",
-    "a state is now lost",
-    "a state is now member",
   ]);
 });
