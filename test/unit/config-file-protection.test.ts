@@ -89,5 +89,8 @@ test("neither a new device in place of the old one, nor a cluster that had none,
 });
 
 test("a scope without a value is refused, since --prune would take it for the whole cluster", () => {
-  expect(loadFile("scope:\nresources: {}")).toMatchObject({ ok: false, error: [{ key: "scope" }] });
+  expect(loadFile("scope:\nresources: {}")).toMatchObject({
+    ok: false,
+    error: [{ key: "scope", message: "has no value; write cluster or services" }],
+  });
 });

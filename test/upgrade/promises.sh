@@ -56,6 +56,7 @@ cat >"$W/ACCEPTED" <<'END'
 0.3.0>0.4.0	^pcs resource explain (app|spare)$	advice says what it would move, and deletes no designed constraint
 0.4.0>0.5.0	^pcs .*resource explain (app|spare|db --node node2)$	advice designs no constraint, and names the plain steps beside another obstacle
 0.4.0>0.5.0	^crm_resource --list-agents ocf:muster$	the list has one more agent, postgresql
+0.5.0>0.6.0	^echo scope: \| muster diff -$	an empty scope was taken for the whole cluster, which --prune would empty
 END
 
 # ask AGE KIND: runs each line of standard input, and keeps its answer. KIND begins the answers' names.
@@ -258,6 +259,7 @@ pcs cluster config --output-format=json
 pcs cluster corosync
 pcs cluster verify --full
 pcs cluster cib scope=resources
+echo scope: | muster diff -
 pcs config checkpoint view 5
 pcs config checkpoint diff 5 9
 pcs --version

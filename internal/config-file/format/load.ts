@@ -32,7 +32,11 @@ export function loadFile(text: string): Result<LoadedFile, Message[]> {
     const message = "the file holds no configuration; 'muster export' prints one to start from";
     return err([locate({ severity: "error", path: [], message })]);
   }
-  const checked = ConfigFile.safeParse(withEmptySections(data), { reportInput: true });
+  const checked = ConfigFile.safeParse(withEmptySections(data), {
+    error: (issue) =>
+      issue.code === "invalid_type" ? wrongType(issue.expected, issue.input) : undefined,
+    reportInput: true,
+  });
   if (checked.success) return ok({ data: checked.data as Mapping, locate });
   const messages = checked.error.issues.flatMap((issue) => remarksOf(issue, [])).map(locate);
   return err(messages.sort((a, b) => (a.line ?? 0) - (b.line ?? 0)));
@@ -76,8 +80,6 @@ function remarksOf(issue: Issue, above: Path): Remark[] {
       const messages = issue.message.split("\n");
       return issue.keys.map((key, i) => error(messages[i] ?? "unknown key", [...path, key]));
     }
-    case "invalid_type":
-      return [error(wrongType(issue.expected, issue.input))];
     case "too_small":
       return [error("must not be empty")];
     default:

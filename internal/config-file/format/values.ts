@@ -51,8 +51,9 @@ export const Agent = z.string().superRefine((name, context) => {
 
 /** One of some words, in any case. */
 export function oneOf(...words: string[]): z.ZodString {
+  const empty = `has no value; write ${words.join(", ").replace(/, (?=[^,]*$)/, " or ")}`;
   return z
-    .string()
+    .string({ error: ({ input }) => (input === null ? empty : undefined) })
     .overwrite((text) => words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? text)
     .superRefine((text, context) => {
       if (!words.includes(text)) context.addIssue(`'${text}' is not valid; ${advice(text, words)}`);
