@@ -26,7 +26,7 @@ async function choose(argv0: string, words: string[]): Promise<number> {
   const first = words[0];
   if (first === undefined || first === "--help" || first === "-h" || first === "help") {
     const { help, usage } = await import("./help/manual.ts");
-    const code = first === "help" ? help(words.slice(1)) : usage();
+    const code = first === "help" ? await help(words.slice(1)) : usage();
     return first === undefined ? 1 : code;
   }
   if (first === "--version") {

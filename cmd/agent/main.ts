@@ -4,8 +4,11 @@ import { builtinAgents } from "../../agents/mod.ts";
 import {
   errOut,
   form,
+  JSON_OPTION,
   out,
   ownCommand,
+  parseWords,
+  printJson,
   runCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
@@ -31,7 +34,7 @@ export const main = ownCommand({
 start, stop, monitor, meta-data, validate-all, and whatever else the agent knows. A built-in agent is used where
 none of its name is installed. The output is the agent's own, so there is no --json.
 
-'muster agent list [STANDARD[:PROVIDER]]' lists the agents.`,
+'muster agent list [STANDARD[:PROVIDER]]' lists the agents; with --json, under the key agents.`,
       choices: { ACTION: ["start", "stop", "monitor", "meta-data", "validate-all"] },
       isRaw: true,
       run: ({ _: words }) => runAgent(words),
@@ -53,7 +56,7 @@ none of its name is installed. The output is the agent's own, so there is no --j
 
 async function runAgent([name, action, ...pairs]: string[]): Promise<number> {
   if (name === undefined) return (await runCommand("agent", ["--help"])) || 1;
-  if (name === "list") return list(action);
+  if (name === "list") return list(action === undefined ? [] : [action, ...pairs]);
   const parts = name.split(":");
   const agent =
     parts.length === 3
@@ -109,19 +112,26 @@ function fenceInput(action: string, pairs: string[]): string {
   return [`action=${action}`, ...parameters].map((line) => `${line}\n`).join("");
 }
 
-function list(of: string | undefined): number {
-  const [standard = "", provider] = (of ?? "").split(":");
-  const print = (name: string): void => out(`${name}\n`);
-  if (standard !== "" && standard !== "ocf") {
-    listAgents(standard, null, builtinAgents).forEach(print);
-    return 0;
-  }
-  const providers = provider === undefined ? listProviders(builtinAgents) : [provider];
-  for (const one of providers) {
-    for (const type of listAgents("ocf", one, builtinAgents)) print(`ocf:${one}:${type}`);
-  }
-  if (standard === "") {
-    for (const type of listAgents("stonith", null, builtinAgents)) print(`stonith:${type}`);
-  }
+function list(words: string[]): number {
+  const {
+    json,
+    _: [of = ""],
+  } = parseWords(words, JSON_OPTION);
+  const agents = agentsOf(of);
+  if (json) printJson({ agents });
+  else out(agents.map((name) => `${name}\n`).join(""));
   return 0;
+}
+
+function agentsOf(of: string): string[] {
+  const [standard = "", provider] = of.split(":");
+  if (standard !== "" && standard !== "ocf") return listAgents(standard, null, builtinAgents);
+  const providers = provider === undefined ? listProviders(builtinAgents) : [provider];
+  const fenceAgents = standard === "" ? listAgents("stonith", null, builtinAgents) : [];
+  return [
+    ...providers.flatMap((one) =>
+      listAgents("ocf", one, builtinAgents).map((type) => `ocf:${one}:${type}`),
+    ),
+    ...fenceAgents.map((type) => `stonith:${type}`),
+  ];
 }

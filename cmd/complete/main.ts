@@ -78,7 +78,9 @@ async function ownWords([command, ...rest]: string[], begun: string): Promise<st
   const chosen = forms.get(forms.has("") ? "" : (given.shift() ?? ""));
   if (chosen === undefined) {
     if (begun.startsWith("-")) return ["--help"];
-    return rest.length === 0 ? [...forms.keys()] : [];
+    // A verb fits where the next word would be the first argument.
+    const [first] = argumentPlaces([...rest, "verb"], allOptions(declared));
+    return first === rest.length ? [...forms.keys()] : [];
   }
   const { options = {}, choices = {} } = chosen;
   if (begun.startsWith("-")) {

@@ -13,6 +13,7 @@ import {
 import { isDisabledItself } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
+  confirm,
   DRY_RUN_OPTION,
   errOut,
   fileErrorText,
@@ -238,9 +239,9 @@ function reportDifference(plan: Plan, json: boolean): number {
 async function apply(env: PcsEnvironment, planned: Planned, request: Request): Promise<number> {
   const { plan } = planned;
   const hasChanges = plan.changes.length > 0;
-  const refusal = hasChanges ? whyNot(env, plan, request) : null;
+  const refusal = hasChanges ? whyNot(plan, request) : null;
   if (refusal !== null) return report(plan, { applied: false, failure: refusal }, request);
-  const options = { ...request, ...consents(env, plan, request) };
+  const options = { ...request, ...consents(plan, request) };
   const code = await withClock(async (clock) =>
     report(plan, await applyPlan(env, planned, options, clock), request),
   );
@@ -281,30 +282,26 @@ function report(
 }
 
 /** Asks, unless something else speaks against the change already. */
-function whyNot(env: PcsEnvironment, plan: Plan, { yes, json, version }: Request): Failure | null {
+function whyNot(plan: Plan, { yes, version }: Request): Failure | null {
   if (version !== undefined && version !== plan.version) return OUTDATED;
   if (yes || plan.refusal !== null) return null;
-  const answer = json ? null : env.ask("\nApply these changes? Type 'yes' to continue: ");
-  if (isYes(answer)) return null;
-  const next = answer === null ? "Give --yes to apply without being asked." : "";
-  return { kind: "failed", cause: "Not confirmed, so nothing was changed.", next };
+  const refusal = confirm("\nApply these changes? Type 'yes' to continue: ");
+  if (refusal === null) return null;
+  return { kind: "failed", cause: `Nothing was changed: ${refusal}.`, next: "" };
 }
 
 /** Each ban that may guard data, and a loss of fencing, gets a question of its own, which `--yes` does not answer. */
-function consents(env: PcsEnvironment, plan: Plan, request: Request): Partial<ApplyOptions> {
-  if (request.yes || request.json || plan.refusal !== null) return {};
-  const agreed = bansWithoutConsent(plan, request.liftBans).filter((id) =>
-    isYes(
-      env.ask(`Do the nodes that '${id}' bans have the newest data? Type 'yes' to lift the ban: `),
-    ),
+function consents(plan: Plan, request: Request): Partial<ApplyOptions> {
+  if (request.yes || plan.refusal !== null) return {};
+  const agreed = bansWithoutConsent(plan, request.liftBans).filter(
+    (id) =>
+      confirm(
+        `Do the nodes that '${id}' bans have the newest data? Type 'yes' to lift the ban: `,
+      ) === null,
   );
   const question = `Leave ${plan.unfenced.join(", ")} without fencing? Type 'yes' to remove it: `;
   return {
     liftBans: [...request.liftBans, ...agreed],
-    dropFencing: request.dropFencing || (plan.unfenced.length > 0 && isYes(env.ask(question))),
+    dropFencing: request.dropFencing || (plan.unfenced.length > 0 && confirm(question) === null),
   };
-}
-
-function isYes(answer: string | null): boolean {
-  return /^y(es)?$/i.test(answer?.trim() ?? "");
 }

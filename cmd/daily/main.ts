@@ -9,20 +9,23 @@ import {
   ownCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import { type Facts, nounOf, type ResourceState } from "../../internal/status/mod.ts";
-import type { Snapshot } from "../../internal/work/mod.ts";
 import {
-  clusterNow,
-  EXIT,
-  type Goal,
-  OPTIONS,
-  print,
-  result,
-  tellOutcome,
-  throughPcs,
-  waitSeconds,
-} from "./job.ts";
-import { partsOf, serviceNames, stateOf } from "./services.ts";
+  type Facts,
+  type NodeState,
+  nounOf,
+  type ResourceState,
+} from "../../internal/status/mod.ts";
+import type { Snapshot } from "../../internal/work/mod.ts";
+import { carryOut, clusterNow, EXIT, OPTIONS, result, throughPcs, waitSeconds } from "./job.ts";
+import type { Goal } from "./outcome.ts";
+import {
+  maintenanceOf,
+  partsOf,
+  type ServiceState,
+  sentenceOf,
+  serviceNames,
+  stateOf,
+} from "./services.ts";
 
 /** The words after `pcs`; without any, the cluster is already as it should be. */
 type Order = Goal & { words: string[] };
@@ -43,8 +46,7 @@ function daily(
     const now = await clusterNow();
     const { words, ...goal } = choose(now, given);
     if (words.length > 0) return throughPcs(words, given, now, goal);
-    print("There is nothing to do.");
-    return tellOutcome(now, goal, 0);
+    return carryOut(async () => 0, given, now, { ...goal, done: "There is nothing to do." });
   };
   const options = takesAll ? { ...ALL_OPTION, ...OPTIONS } : OPTIONS;
   return ownCommand({
@@ -73,8 +75,22 @@ function requireService(facts: Facts, name: string): ResourceState[] {
   throw new UsageError(`there is no service '${name}'; ${advice}`);
 }
 
-function requireNode(facts: Facts, name: string): void {
-  if (isNode(facts, name)) return;
+/** The order would have no effect now, and a surprising one when the maintenance ends. */
+function requireManaged(facts: Facts, name: string): void {
+  if (requireService(facts, name).some(({ leftAlone }) => leftAlone))
+    throw new UsageError(`not started: ${sentenceOf(facts, stateOf(facts, name))}`);
+}
+
+function requireActive(facts: Facts, name: string): void {
+  requireManaged(facts, name);
+  const service = stateOf(facts, name);
+  if (service.nodes.length === 0)
+    throw new UsageError(`not started: ${sentenceOf(facts, service)}`);
+}
+
+function requireNode(facts: Facts, name: string): NodeState {
+  const found = facts.nodes.find((node) => node.name === name);
+  if (found !== undefined) return found;
   const names = facts.nodes.map((node) => node.name);
   throw new UsageError(`there is no node '${name}'; choose one of ${names.join(", ")}`);
 }
@@ -85,8 +101,8 @@ function nounFor(facts: Facts, names: string[]): string {
 }
 
 /** pcs waits for a move and a restart itself. */
-function ownWait({ wait }: Given<typeof OPTIONS>): string[] {
-  return wait === undefined ? [] : [`--wait=${wait}`];
+function ownWait(given: Given<typeof OPTIONS>): string {
+  return `--wait=${waitSeconds(given)}`;
 }
 
 export const move = daily(
@@ -102,16 +118,29 @@ database it moves the promoted role. It runs 'pcs resource move', which refuses 
   ({ facts }, given) => {
     const [name, node] = given._ as [string, string | undefined];
     const { promotable, parents } = requireService(facts, name)[0]!;
-    if (node !== undefined) requireNode(facts, node);
-    const placeOf = (service: ReturnType<typeof stateOf>): string[] =>
+    requireActive(facts, name);
+    const state = node === undefined ? "online" : requireNode(facts, node).state;
+    if (state !== "online")
+      throw new UsageError(
+        `not started: ${node} is ${["standby", "maintenance"].includes(state) ? "in " : ""}${state}, so it cannot take ${name}`,
+      );
+    const placeOf = (service: ServiceState): string[] =>
       promotable ? service.promoted : service.nodes;
-    const isThere = node !== undefined && `${placeOf(stateOf(facts, name))}` === node;
+    const from = `${placeOf(stateOf(facts, name))}`;
+    const hasMoved = (now: ServiceState): boolean =>
+      node === undefined ? `${placeOf(now)}` !== from : placeOf(now).includes(node);
     const target = promotable ? [parents[0]!, ...given._.slice(1), "--promoted"] : given._;
     return {
-      words: isThere ? [] : ["resource", "move", ...target, ...ownWait(given)],
+      words: from === node ? [] : ["resource", "move", ...target, ownWait(given)],
       services: [name],
-      isMet: (now) =>
-        now.state === "running" && (node === undefined || placeOf(now).includes(node)),
+      isMet: (now) => now.state === "running" && hasMoved(now),
+      about: (now) => {
+        const service = stateOf(now, name);
+        return service.state === "running" && !hasMoved(service)
+          ? [["The move has FAILED.", false]]
+          : [];
+      },
+      givenUp: "The move has been given up, and has left no constraint.",
     };
   },
 );
@@ -120,17 +149,20 @@ export const restart = daily(
   {
     args: "SERVICE [NODE]",
     about: `Stops a service and starts it again, together with what depends on it. For a clone, NODE chooses one
-instance. It runs 'pcs resource restart'. To restart the nodes, use 'muster rolling'.`,
+instance. It runs 'pcs resource restart', and then watches the service for 15 seconds. To restart the nodes, use
+'muster rolling'.`,
   },
   { "muster restart web": "have a service read its configuration again" },
   ({ facts }, given) => {
     const [name, node] = given._ as [string, string | undefined];
-    requireService(facts, name);
+    requireActive(facts, name);
     if (node !== undefined) requireNode(facts, node);
     return {
-      words: ["resource", "restart", ...given._, ...ownWait(given)],
+      words: ["resource", "restart", ...given._, ownWait(given)],
       services: [name],
       isMet: ({ state }) => state === "running",
+      watched: [name],
+      givenUp: `The restart has been given up, so ${name} may not have been restarted.`,
     };
   },
 );
@@ -142,33 +174,40 @@ export const stop = daily(
 the cluster on a node, use 'pcs cluster stop'.`,
   },
   { "muster stop web --dry-run": "see what else would stop", "muster stop web": "stop it" },
-  ({ facts }, { _: names }) => ({
-    words: [nounFor(facts, names), "disable", ...names],
-    services: names,
-    isMet: ({ state }) => state === "stopped",
-    takesDown: true,
-  }),
+  ({ facts }, { _: names }) => {
+    for (const name of names) requireManaged(facts, name);
+    return {
+      words: [nounFor(facts, names), "disable", ...names],
+      services: names,
+      isMet: ({ state }) => state === "stopped",
+    };
+  },
 );
 
 export const start = daily(
   {
     args: "SERVICE...",
-    about: `Lets services run again, with all their members. It runs 'pcs resource enable'. To start the cluster on a
-node, use 'pcs cluster start'.`,
+    about: `Lets services run again, with all their members. It runs 'pcs resource enable', and then watches
+them for 15 seconds. To start the cluster on a node, use 'pcs cluster start'.`,
   },
   { "muster start web": "start a service that was stopped" },
   ({ facts, cib }, { _: names }) => {
-    const noun = nounFor(facts, names);
-    const family = names
-      .flatMap((name) => partsOf(facts, name))
-      .flatMap(({ id, parents }) => [...parents, id]);
+    for (const name of names) requireManaged(facts, name);
+    const parts = names.flatMap((name) => partsOf(facts, name));
+    const family = parts.flatMap(({ id, parents }) => [...parents, id]);
     const disabled = [...cib.ensure("configuration").ensure("resources").walk()]
       .filter((each) => family.includes(each.id) && isDisabledItself(each))
       .map(({ id }) => id);
+    const whole = disabled.find((id) => partsOf(facts, id).some((part) => !parts.includes(part)));
+    if (whole !== undefined)
+      throw new UsageError(
+        `not started: the whole group ${whole} is stopped; 'muster start ${whole}' starts it with all its members`,
+      );
     return {
-      words: [noun, "enable", ...new Set([...names, ...disabled])],
+      words: [nounFor(facts, names), "enable", ...new Set([...names, ...disabled])],
       services: names,
-      isMet: ({ state }) => state === "running",
+      isMet: ({ state, needs }) => state === "running" && needs.length === 0,
+      watched: names.filter((name) => partsOf(facts, name).some(({ disabled }) => disabled)),
     };
   },
 );
@@ -206,28 +245,42 @@ export const unstandby = daily(
   standbyOrder(false),
 );
 
+/** For the whole cluster or for one node. */
+function maintenanceGoal(before: Facts, node: string | undefined, isOn: boolean): Goal {
+  const isSet = (facts: Facts): boolean =>
+    node === undefined ? facts.maintenance : requireNode(facts, node).maintenance;
+  const about = (now: Facts): [string, boolean][] => {
+    const whose = node ?? "The cluster";
+    if (isOn || isSet(now))
+      return [[`${whose} is ${isSet(now) ? "in" : "not in"} maintenance.`, isSet(now) === isOn]];
+    const parts = now.resources.filter(
+      ({ instances }) => node === undefined || instances.some((each) => each.node === node),
+    );
+    // If there was none to end, the user has meant one of the others.
+    const others = maintenanceOf(
+      now,
+      parts,
+      node === undefined ? now.nodes.map(({ name }) => name) : [node],
+    );
+    return [
+      [`${whose} ${others.length > 0 ? "itself " : ""}is not in maintenance.`, true],
+      ...others.map((sentence): [string, boolean] => [sentence, isSet(before)]),
+    ];
+  };
+  return { services: [], about };
+}
+
 function maintenanceOrder(isOn: boolean): Choose {
-  const told = (whose: string, is: boolean): [string, boolean][] => [
-    [`${whose} is ${is ? "in" : "not in"} maintenance.`, is === isOn],
-  ];
   return ({ facts }, { all, _: [name] }) => {
     if ((name === undefined) !== (all === true))
       throw new UsageError("name one service or node, or give --all; see --help");
-    if (name === undefined)
+    if (name === undefined || isNode(facts, name))
       return {
-        words: ["property", "set", `maintenance-mode=${isOn}`],
-        services: [],
-        about: (now) => told("The cluster", now.maintenance),
-      };
-    if (isNode(facts, name))
-      return {
-        words: ["node", isOn ? "maintenance" : "unmaintenance", name],
-        services: [],
-        about: (now) =>
-          told(
-            name,
-            now.nodes.some((node) => node.name === name && node.maintenance),
-          ),
+        words:
+          name === undefined
+            ? ["property", "set", `maintenance-mode=${isOn}`]
+            : ["node", isOn ? "maintenance" : "unmaintenance", name],
+        ...maintenanceGoal(facts, name, isOn),
       };
     return {
       words: [nounFor(facts, [name]), "meta", name, `maintenance=${isOn ? "true" : ""}`],

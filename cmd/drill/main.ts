@@ -4,8 +4,8 @@ import { look, showingProgress } from "../../internal/command-support/cluster/mo
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import {
   addToResult,
-  ask,
   complainAs,
+  confirm,
   form,
   type Given,
   JOB_OPTIONS,
@@ -95,7 +95,7 @@ async function drill(options: Given<typeof OPTIONS>): Promise<number> {
     if (plan.value.steps.length === 0)
       throw new DrillFailure("there is no service that the drill could move");
     if (dryRun) return PASSED;
-    if (!yes) await confirm(before);
+    if (!yes) await confirmPlan(before);
     return await carryOut(before, plan.value);
   } catch (error) {
     if (!(error instanceof DrillFailure)) throw error;
@@ -116,13 +116,9 @@ async function idleCluster(): Promise<Snapshot> {
 }
 
 /** The plan is valid only for the cluster that it was made for, however long the answer takes. */
-async function confirm(before: Snapshot): Promise<void> {
-  const answer = ask("Start the drill? [y/N] ");
-  if (answer === null)
-    throw new DrillFailure(
-      "there is no terminal for the confirmation; add --yes to start the drill",
-    );
-  if (!/^y(es)?$/i.test(answer.trim())) throw new DrillFailure("you did not answer yes");
+async function confirmPlan(before: Snapshot): Promise<void> {
+  const refusal = confirm("Start the drill? [y/N] ");
+  if (refusal !== null) throw new DrillFailure(refusal);
   const stateOf = ({ working }: Snapshot): string =>
     JSON.stringify([
       working.cib.get("epoch"),

@@ -1,9 +1,14 @@
 import { ALIASES, GUIDES, PAGES, REFERENCE } from "../../internal/command-support/help/mod.ts";
-import { type Command, errOut, out } from "../../internal/command-support/program/mod.ts";
-import { commands } from "../commands.ts";
+import {
+  type Command,
+  errOut,
+  out,
+  runCommand,
+} from "../../internal/command-support/program/mod.ts";
+import { commands, ownNames } from "../commands.ts";
 
 /** `muster help [TOPIC]`. A word that is no topic is looked for in the pages. */
-export function help(words: string[]): number {
+export async function help(words: string[]): Promise<number> {
   const asked = words.join(" ").toLowerCase().replace(/\.md$/, "");
   if (asked === "" || asked.startsWith("-")) {
     out(overview());
@@ -12,6 +17,7 @@ export function help(words: string[]): number {
   const page = pageAbout(asked);
   const mentions = Object.entries(PAGES).filter(([, text]) => text.toLowerCase().includes(asked));
   if (page !== undefined) out(forTerminal(page));
+  else if (ownNames().includes(asked)) return runCommand(asked, ["--help"]);
   else if (Object.hasOwn(commands, asked)) {
     out(`${asked}: ${commands[asked]!.summary}\nIts usage: muster ${asked} --help\n`);
   } else if (mentions.length > 0) out(`These topics mention '${asked}':\n${topics(mentions)}`);

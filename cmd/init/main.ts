@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
+  confirm,
   errOut,
   form,
   type Given,
@@ -98,12 +99,8 @@ async function init(options: Given<typeof OPTIONS>): Promise<number> {
   const notes = fencingNotes(wishes, machines);
   show(isDry || asks ? steps : [], isDry ? [...notes, "Dry run: nothing was done."] : notes);
   if (isDry) return 0;
-  if (
-    asks &&
-    steps.length > 0 &&
-    !/^y(es)?$/i.test(env.ask("Run these commands? [y/N] ")?.trim() ?? "")
-  )
-    return 1;
+  const refusal = asks && steps.length > 0 ? confirm("Run these commands? [y/N] ") : null;
+  if (refusal !== null) throw new UsageError(`not started: ${refusal}`);
   if (steps.length > 0) saveAttempt(attemptOf(asked));
   const finished = env.sayOnInterrupt?.(AGAIN);
   const failure = await build(env, found, password, asks);

@@ -5,10 +5,13 @@ import { canStop, recovered } from "./conditions.ts";
 import { remove } from "./remove.ts";
 import { restore } from "./restore.ts";
 
+const otherVerbs = "For standby, use 'muster standby', and for attributes 'pcs node'.";
+
 export const main = ownCommand({
   about: `add, remove and address say which failures the cluster will survive, and ask first. The services run
 on. Run them on another node than NODE. can-stop and recovered are the two conditions of 'muster rolling', for your
-own scripts. For standby, use 'muster standby', and for attributes 'pcs node'.`,
+own scripts. ${otherVerbs}`,
+  otherVerbs,
   forms: { add, remove, address, restore, "can-stop": canStop, recovered },
   examples: {
     "muster node add node4": "make a blank machine a node",

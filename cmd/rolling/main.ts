@@ -4,7 +4,8 @@ import { edit, look } from "../../internal/command-support/cluster/mod.ts";
 import { askPcsd } from "../../internal/command-support/peers/mod.ts";
 import {
   addToResult,
-  ask,
+  confirm,
+  endBySignal,
   type Form,
   form,
   JOB_OPTIONS,
@@ -192,10 +193,8 @@ async function begin(
   if (rootPrefix() === "") await requireReady(run);
   else if (!flags["dry-run"]) throw new UsageError("not started: a sandbox can only show the plan");
   if (flags["dry-run"]) return 0;
-  const answer = flags.yes ? "yes" : ask("Start? [y/N] ");
-  if (answer === null)
-    throw new UsageError("not started: there is no terminal for the confirmation; add --yes");
-  if (!/^y(es)?$/i.test(answer.trim())) throw new UsageError("not started: you did not answer yes");
+  const refusal = flags.yes ? null : confirm("Start? [y/N] ");
+  if (refusal !== null) throw new UsageError(`not started: ${refusal}`);
   // Another job may have begun while the question was open.
   const other = firstOf(objections(await requireCluster(BUSY_MS), { kind: "change" }));
   if (other !== null) throw new UsageError(`not started: ${other}`);
@@ -241,7 +240,7 @@ async function launch(last: Run | null, run: Run): Promise<number> {
 async function follow({ wait }: Run): Promise<number> {
   process.once("SIGINT", () => {
     print(["", "The run goes on. 'muster rolling status' follows it again."]);
-    process.kill(process.pid, "SIGINT");
+    endBySignal("SIGINT");
   });
   let shown = "";
   for (

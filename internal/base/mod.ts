@@ -1,6 +1,7 @@
 export * from "./address.ts";
 export * from "./assert.ts";
 export * from "./boolean.ts";
+export * from "./complaint.ts";
 export * from "./duration.ts";
 export * from "./exec-status.ts";
 export * from "./exit-code.ts";

@@ -1,3 +1,9 @@
 export { changeSummary } from "./summary.ts";
-export { type SavedVersion, takeBack, type Undoable, undoableChanges } from "./undo.ts";
+export {
+  isTemporary,
+  type SavedVersion,
+  takeBack,
+  type Undoable,
+  undoableChanges,
+} from "./undo.ts";
 export { editMessage, isResource, isSetting, type Wording, wordingOf } from "./wording.ts";

@@ -3,9 +3,15 @@
  * also bring back what agents had written then, such as which replica has the newest data.
  */
 import { err, ok, type Result } from "../base/mod.ts";
-import { findClusterOption, isApplyStop, isMoveOrBan, sameElement, writerOf } from "../cib/mod.ts";
+import {
+  findClusterOption,
+  guardsData,
+  isApplyStop,
+  sameElement,
+  TEMPORARY_CLIENT,
+  writerOf,
+} from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { isResource } from "./wording.ts";
 
 /** A saved CIB. */
 export interface SavedVersion {
@@ -18,12 +24,10 @@ export interface Undoable {
   before: Element;
   after: Element;
   atMs: number;
-  /** For a move or a restart: the version in between. Nothing of such a change is left to take back. */
-  passing?: Element;
+  /** The constraints that guarded data before it. */
+  guards: Element[];
 }
 
-/** A stop this long before a deletion is taken for a part of it. */
-const LONGEST_STOP_MS = 3_600_000;
 /** These only hold settings. Whether an empty one exists means nothing. */
 const HOLDERS = [
   "cluster_property_set",
@@ -37,26 +41,75 @@ const HOLDERS = [
 
 /** The administrators' changes between these versions, which are given and returned oldest first. */
 export function undoableChanges(versions: readonly SavedVersion[]): Undoable[] {
-  const changes: Undoable[] = [];
   const settings = versions.map(({ cib }) => settingsOnly(cib));
-  for (let at = 1; at < versions.length; at += 1) {
-    const change = { before: settings[at - 1]!, after: settings[at]!, atMs: versions[at]!.atMs };
-    if (isSame(change.before, change.after)) continue;
-    const last = changes.at(-1);
-    if (last === undefined || last.passing !== undefined) changes.push(change);
-    else if (isMoveOrRestart(last, change))
-      changes.splice(-1, 1, { ...change, before: last.before, passing: last.after });
-    else if (isStopForDeletion(last, change))
-      changes.splice(-1, 1, { ...change, before: last.before });
-    else changes.push(change);
-  }
-  return changes;
+  for (let at = versions.length - 1; at > 0; at -= 1)
+    if (isTemporary(versions[at]!.cib)) passOver(settings, at);
+  return versions.slice(1).flatMap(({ atMs }, at) => {
+    const [before, after] = [settings[at]!, settings[at + 1]!];
+    if (isSame(before, after)) return [];
+    return { before, after, atMs, guards: guardsIn(versions[at]!.cib) };
+  });
 }
 
-/** Changes `cib`. The error is the id of something that a later change has touched too. */
-export function takeBack({ before, after }: Undoable, cib: Element): Result<void> {
+/** Whether a command wrote this version only as a step: the constraint of a move, or the stop of a restart or deletion. */
+export function isTemporary(cib: Element): boolean {
+  return cib.get("update-client")?.endsWith(TEMPORARY_CLIENT) === true;
+}
+
+/** Removes a temporary change from all versions that have it. One that has never ended stays a change like any other. */
+function passOver(settings: Element[], at: number): void {
+  const [before, after] = [settings[at - 1]!, settings[at]!];
+  const keys = touched(before, after);
+  const end = settings.findIndex(
+    (each, later) => later > at && !touched(after, each).isDisjointFrom(keys),
+  );
+  for (let later = at; later < end; later += 1) {
+    const copy = settings[later]!.clone();
+    revert(configurationOf(before), configurationOf(after), configurationOf(copy));
+    settings[later] = copy;
+  }
+}
+
+/** The elements that one version has and the other lacks, or has with other attributes. Each is its name and its id. */
+function touched(before: Element, after: Element): Set<string> {
+  const [old, now] = [before, after].map(
+    (cib) =>
+      new Map(
+        [...configurationOf(cib).walk()]
+          .filter(({ id, name }) => id !== "" && !HOLDERS.includes(name))
+          .map((each) => [`${each.name} ${each.id}`, `${[...each.entries()].sort()}`]),
+      ),
+  ) as [Map<string, string>, Map<string, string>];
+  return new Set([...old.keys(), ...now.keys()].filter((key) => old.get(key) !== now.get(key)));
+}
+
+/**
+ * Changes `cib`. The error is the id of something that one of the `later` changes has touched too. It counts even
+ * if it has the same value again: who stops, starts and stops a service has not asked to lift the second stop.
+ */
+export function takeBack(
+  { before, after, guards }: Undoable,
+  later: readonly Undoable[],
+  cib: Element,
+): Result<void> {
+  const keys = touched(before, after);
+  const [again] = later.flatMap((each) => [...touched(each.before, each.after).intersection(keys)]);
+  if (again !== undefined) return err(again.split(" ")[1]!);
+  const resources = configurationOf(cib).ensure("resources");
+  const hasResource = (guard: Element): boolean => resources.byId(guard.get("rsc") ?? "") !== null;
+  const lost = guards.filter((guard) => !hasResource(guard));
   const conflict = revert(configurationOf(before), configurationOf(after), configurationOf(cib));
-  return conflict === null ? ok(undefined) : err(conflict);
+  if (conflict !== null) return err(conflict);
+  // A guard comes and goes with its resource. Without it, outdated data could be promoted.
+  for (const guard of guardsIn(cib)) if (!hasResource(guard)) guard.remove();
+  for (const guard of lost.filter(hasResource))
+    configurationOf(cib).ensure("constraints").append(guard.clone());
+  return ok(undefined);
+}
+
+function guardsIn(cib: Element): Element[] {
+  const constraints = configurationOf(cib).first("constraints")?.elements("rsc_location") ?? [];
+  return constraints.filter(({ id }) => guardsData(id));
 }
 
 function configurationOf(cib: Element): Element {
@@ -99,38 +152,6 @@ function without(cib: Element, isLeftOut: (element: Element) => boolean): Elemen
   const copy = cib.clone();
   for (const element of [...copy.walk()].filter(isLeftOut)) element.remove();
   return settingsOnly(copy);
-}
-
-function isTargetRole(element: Element): boolean {
-  return element.name === "nvpair" && element.get("name") === "target-role";
-}
-
-/**
- * A move sets a constraint and removes it. A restart does the same with the target role, which it spells
- * `stopped`, where `pcs resource disable` has `Stopped`.
- */
-function isMoveOrRestart(first: Undoable, second: Undoable): boolean {
-  const isRestart = (each: Element): boolean =>
-    isTargetRole(each) && each.get("value") === "stopped";
-  const ids = new Set([...first.after.walk()].filter(isRestart).map(({ id }) => id));
-  const isPassing = (each: Element): boolean => isMoveOrBan(each) || ids.has(each.id);
-  return (
-    isSame(first.before, second.after) &&
-    isSame(without(first.before, isPassing), without(first.after, isPassing))
-  );
-}
-
-/** pcs disables resources, waits for their stop, and then deletes them. */
-function isStopForDeletion(first: Undoable, second: Undoable): boolean {
-  const kept = new Set([...second.after.walk()].filter(isResource).map(({ id }) => id));
-  const isOfDeleted = (each: Element): boolean => {
-    const owner = isTargetRole(each) ? each.parent?.parent : null;
-    return !!owner && isResource(owner) && !kept.has(owner.id);
-  };
-  return (
-    second.atMs - first.atMs < LONGEST_STOP_MS &&
-    isSame(without(first.before, isOfDeleted), without(first.after, isOfDeleted))
-  );
 }
 
 /** Children without an id are told apart by their place among their like. */

@@ -63,7 +63,14 @@ export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.t
 export * from "./options/mod.ts";
 export { patchCib } from "./patch.ts";
 export { type Place, placesOf } from "./places.ts";
-export { guardsData, isMoveOrBan, ROLLING_SET, rollingValue, writerOf } from "./program-state.ts";
+export {
+  guardsData,
+  isMoveOrBan,
+  ROLLING_SET,
+  rollingValue,
+  TEMPORARY_CLIENT,
+  writerOf,
+} from "./program-state.ts";
 export { connectsToRemote, isGuest } from "./remote-connection.ts";
 export {
   type CibOperation,

@@ -52,3 +52,6 @@ export function guardsData(constraint: string): boolean {
 export function isMoveOrBan({ name, id }: Element): boolean {
   return name === "rsc_location" && /^(cli-(prefer|ban|standby)-|pcs-relocate-)/.test(id);
 }
+
+/** The end of `update-client` after a change that its command is going to take back. Saved CIBs have it, so it never changes. */
+export const TEMPORARY_CLIENT = "-temporary";

@@ -39,7 +39,7 @@ async function firstApply(cluster: Cluster): Promise<void> {
     "takes no value",
   );
   const unasked = await run(cluster, "apply", FILE);
-  expect([unasked.code, unasked.output]).toEqual([1, expect.stringContaining("Give --yes")]);
+  expect([unasked.code, unasked.output]).toEqual([1, expect.stringContaining("add --yes")]);
   const first = await run(cluster, "apply", FILE, "--yes", "--wait");
   expect([first.code, first.output]).toEqual([0, expect.stringContaining("start web on node")]);
   const stored = cluster.configuration("node1");

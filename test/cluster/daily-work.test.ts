@@ -1,10 +1,10 @@
 /** `muster move`, `stop`, `undo` and the like, judged by what a client of a real web server sees. */
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from "bun:test";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Cluster } from "../harness/cluster.ts";
-import { musterBinary } from "../harness/sandbox-fixture.ts";
+import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "muster-daily-"));
 const NET = "192";
@@ -18,6 +18,9 @@ function outcome(line: string): string {
   const { code, output } = run(`muster ${line} 2>/dev/null`);
   return `${code} ${output.trimEnd().split("\n").at(-1)}`;
 }
+
+const logOf = (node: string) =>
+  readFileSync(join(cluster.root(node), "var/log/pacemaker/pacemaker.log"), "utf8");
 
 /** The node that answers; null if none does. */
 function server(): Promise<string | null> {
@@ -41,7 +44,8 @@ resources:
   const made = run(`set -e; muster apply --yes ${file}
     pcs resource create address ocf:pacemaker:Dummy --group web
     pcs resource create app ocf:muster:process command="${musterBinary} demo serve ${ADDRESS} ${PORT}" address=${ADDRESS} port=${PORT} --group web
-    pcs resource create db ocf:pacemaker:Stateful promotable; muster start web db`);
+    pcs resource create db ocf:pacemaker:Stateful promotable
+    pcs resource create slow ocf:pacemaker:Dummy op_sleep=4; muster start web db`);
   expect(made).toMatchObject({ code: 0 });
 });
 afterAll(() => {
@@ -60,9 +64,13 @@ test("a service is where a move says, also if it was there before", async () => 
 test("a dry run changes nothing; a stop is a notice; a start includes the members", async () => {
   expect(outcome("stop web --dry-run")).toBe("0 Dry run: nothing was done.");
   expect(await server()).not.toBeNull();
-  expect(outcome("stop app web")).toStartWith("0 web is stopped");
+  expect(outcome("stop app web --yes")).toStartWith("0 web is stopped");
   expect(await server()).toBeNull();
   expect(run("muster status").output).toContain("is disabled");
+  expect(run("muster start app")).toMatchObject({
+    code: 2,
+    output: expect.stringContaining("'muster start web'"),
+  });
   expect(run("pcs resource enable web").output).toContain("'app' is still disabled");
   expect(outcome("start web")).toBe(`0 web runs on ${await server()}.`);
 });
@@ -73,6 +81,9 @@ test("an undo after a restart does not stop the service", async () => {
     code: 2,
     output: expect.stringContaining("has left nothing"),
   });
+  expect(outcome("undo --dry-run")).toStartWith("0 ");
+  const { changes } = JSON.parse(run("muster undo --list --json").output);
+  expect(JSON.stringify(changes)).not.toMatch(/moved|took that back/);
   expect(await server()).not.toBeNull();
 });
 
@@ -86,12 +97,100 @@ test("a standby that leaves a service down says so, and can be undone", async ()
   expect(outcome("unstandby node1")).toBe("0 node1 is online.");
 });
 
-test("in maintenance a stop fails, because the service runs on", async () => {
-  expect(outcome("maintenance web")).toEndWith("The cluster leaves it alone.");
-  expect(outcome("stop web")).toStartWith("1 web is disabled, but has NOT stopped");
-  expect(await server()).not.toBeNull();
-  expect(run("muster undo --yes").code).toBe(0);
-  expect(outcome("unmaintenance web")).toBe(`0 web runs on ${await server()}.`);
+test.each(["stop", "start", "restart", "move"])("in maintenance, %s is refused", (verb) => {
+  expect(outcome("maintenance web")).toContain("is not monitored");
+  const { code, output } = run(`muster ${verb} web`);
+  run("pcs resource meta web maintenance=");
+  expect([code, output]).toEqual([2, expect.stringContaining("'muster unmaintenance web'")]);
+  expect(run("cibadmin -Q -o resources").output).not.toMatch(/stopped/i);
+});
+
+test.each([
+  ["web", "--all"],
+  ["web", "app"],
+  ["app", "web"],
+  ["--all", "node1"],
+  ["node1", "--all"],
+  ["node1", "db"],
+])("after 'maintenance %s', 'unmaintenance %s' names the right command", (right, wrong) => {
+  run(`muster maintenance ${right}`);
+  const said = outcome(`unmaintenance ${wrong}`);
+  expect(outcome(`unmaintenance ${right}`)).toStartWith("0 ");
+  expect(said).toMatch(new RegExp(`^1 .*'muster unmaintenance ${right}'`));
+});
+
+test("a move names its limit, prints nothing under --quiet, and refuses a node that cannot take it", () => {
+  expect(run("muster move web node1 --dry-run --quiet")).toEqual({ code: 0, output: "" });
+  expect(run("muster move web node1 --quiet")).toEqual({ code: 0, output: "" });
+  const lines = run("muster move web node2 --json-lines").output.trimEnd().split("\n");
+  expect(JSON.parse(lines[0]!).command).toContain("--wait=600");
+  expect(JSON.parse(lines.at(-2)!).services).toMatchObject([{ name: "web", nodes: ["node2"] }]);
+  run("pcs node standby node1 --wait");
+  const { output } = run("muster move web node1; pcs node unstandby node1 --wait");
+  expect(output).toContain("node1 is in standby, so it cannot take web");
+});
+
+/** Sends the signal as soon as the command has changed the configuration. */
+function interrupted(
+  line: string,
+  signal: string,
+  sign: string,
+): { exitCode: number; steps: string[] } {
+  const { output } = run(`muster ${line} --json 2>/dev/null & job=$!
+    while kill -0 $job && ! cibadmin -Q -o configuration | grep -qi ${sign}; do sleep 0.1; done
+    kill -${signal} $job; wait $job 2>/dev/null`);
+  return JSON.parse(output);
+}
+
+test("a move that is given up leaves no constraint, and says so last", () => {
+  expect(outcome("move slow --wait 3")).toMatch(/^1 The time is up. The move has been given up/);
+  expect(run("crm_resource --wait; cibadmin -Q -o constraints").output).not.toContain("cli-");
+  const { exitCode, steps } = interrupted("move slow", "TERM", "cli-ban");
+  expect([exitCode, steps.at(-1)]).toEqual([143, expect.stringMatching(/^Interrupted. The move/)]);
+  expect(run("crm_resource --wait; cibadmin -Q -o constraints").output).not.toContain("cli-");
+});
+
+test("an interrupted restart or stop gives no passing state as its outcome", () => {
+  expect(interrupted("restart slow", "INT", "stopped").steps.at(-1)).toContain(
+    "may not have been restarted",
+  );
+  expect(run("crm_resource --wait; crm_resource -r slow -W").output).toContain("is running");
+  expect(interrupted("stop slow", "INT", "stopped").steps).toEqual([
+    "+ pcs resource disable slow",
+    expect.stringMatching(/^Interrupted. The change stays in effect. The cluster is still at work/),
+  ]);
+  run("pcs resource delete slow");
+});
+
+test("what needs a stopped service is stopped, not down", () => {
+  run(`pcs resource create front ocf:pacemaker:Dummy; pcs constraint order web then front
+    crm_resource --wait`);
+  const { code, output } = run("muster stop web");
+  run("pcs resource enable web; pcs resource delete front");
+  expect([code, output]).toEqual([
+    0,
+    expect.stringContaining("front is stopped, because it needs web."),
+  ]);
+});
+
+test("undoing the creation of a group stops its members in order, unless it is unmanaged", () => {
+  const file = join(scratch, "pair.xml");
+  const member = (id: string, sleep: number) =>
+    `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"><instance_attributes id="${id}-a"><nvpair id="${id}-s" name="op_sleep" value="${sleep}"/></instance_attributes></primitive>`;
+  writeFileSync(file, `<group id="pair">${member("disk", 0)}${member("user", 2)}</group>`);
+  run(`cibadmin -C -o resources -x ${file}; crm_resource --wait`);
+  const { number } = JSON.parse(run("muster undo --list --json").output).changes.at(-1);
+  run("muster maintenance --all");
+  const refused = run(`muster undo ${number} --yes`);
+  run("muster unmaintenance --all");
+  expect(refused.output).toContain("Cannot stop resources 'disk', 'user'");
+  expect(run(`muster undo ${number} --yes`).code).toBe(0);
+  expect(
+    logOf("node1")
+      .match(/Operation (user|disk)_stop_0/g)!
+      .map((line) => line.slice(10, 14)),
+  ).toEqual(["user", "user", "disk", "disk"]);
+  expect(run("pcs resource config pair").code).toBe(1);
 });
 
 test("undoing a delete needs consent, and brings the service back running", async () => {
@@ -101,7 +200,40 @@ test("undoing a delete needs consent, and brings the service back running", asyn
   expect(outcome("undo --yes")).toBe(`0 web runs on ${await server()}.`);
 });
 
-test("a start that fails says so", () => {
+test("a start that fails says so once, and names the cleanup", () => {
   run("pcs resource create broken ocf:muster:process command=/bin/false --disabled");
-  expect(outcome("start broken")).toStartWith("1 broken is DOWN");
+  expect(outcome("start broken")).toMatch(/^1 broken is DOWN.*'pcs resource cleanup broken'/);
+  expect(run("muster restart broken").output).toContain("'pcs resource cleanup broken'");
+  const lines = (logOf("node1") + logOf("node2")).match(
+    /broken cannot run on node1 due to reaching migration threshold/g,
+  );
+  expect(lines).toHaveLength(1);
+});
+
+test("a restart fails if the program does not start, or dies soon after", () => {
+  const program = join(scratch, "program");
+  const edit = (body: string) => writeFileSync(program, `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+  edit("exec sleep 999");
+  run(`pcs resource create edited ocf:muster:process command=${program} --wait`);
+  edit("sleep 4; exit 1");
+  expect(outcome("restart edited")).toMatch(/^1 edited runs .* has just FAILED/);
+  edit("exec sleep 999");
+  run("sleep 5; pcs resource cleanup edited; crm_resource --wait");
+  edit("exit 1");
+  const { code, output } = run("muster restart edited");
+  expect([code, output]).toEqual([1, expect.stringContaining("'pcs resource cleanup edited'")]);
+  expect(output).not.toMatch(/successfully|Timeout|While pcs waited/);
+});
+
+test("each node logs once that a peer is lost, and once that it is a member again", async () => {
+  const before = logOf("node1").length;
+  const states = () =>
+    logOf("node1")
+      .slice(before)
+      .match(/(?<=Node node2 state is now )\w+/g) ?? [];
+  cluster.sandbox("stop", "node2");
+  cluster.sandbox("boot", "node2");
+  await cluster.untilOnline(2, 60_000);
+  await until("both lines", 10_000, () => states().length >= 2);
+  expect(states()).toEqual(["lost", "member"]);
 });

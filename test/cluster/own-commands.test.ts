@@ -8,7 +8,7 @@ import { ownPages } from "../../cmd/manual/own-pages.ts";
 import { optionRows, visibleForms } from "../../internal/command-support/program/mod.ts";
 import { schemaOf } from "../../internal/command-support/program/result-schema.ts";
 import { Cluster } from "../harness/cluster.ts";
-import { musterBinary } from "../harness/sandbox-fixture.ts";
+import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "muster-own-"));
 const NET = "191";
@@ -91,6 +91,7 @@ test.each([
   ["drill --fence", "node2"],
   ["drill --wait 60", "web"],
   ["sandbox kill node1", "ring"],
+  ["rolling --yes", "reboot"],
 ])("after 'muster %s' completion offers %s", async (line, word) => {
   const { stdout } = await muster(`complete muster ${line}`.trim().concat(" "));
   expect(stdout.split("\n")).toContain(word);
@@ -166,7 +167,7 @@ test.each(forms.filter(([, form]) => form.options?.["json"]?.description))(
     const ran = await muster(`${line} --json ${words}`.trim());
     expect(codes, ran.stdout + ran.stderr).toContain(ran.code);
     expect(schema.safeParse(JSON.parse(ran.stdout)).error).toBeUndefined();
-    const wrong = await muster(`${line} --nosuch --json`);
+    const wrong = await muster(`${line} --yes --nosuch --json`);
     expect(wrong.code).toBe(usageCode);
     expect(schema.parse(JSON.parse(wrong.stdout))).toMatchObject({
       ok: false,
@@ -205,3 +206,43 @@ test("muster --help fits on a screen", async () => {
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
 });
+
+test.each([
+  ["help move", "Usage: muster move SERVICE"],
+  ["node standby node1", "use 'muster standby'"],
+  ["agent list ocf --json", '{"agents":["ocf:'],
+  ["agent list --json", '{"agents":["ocf:'],
+])("muster %s says %s", async (line, text) => {
+  const { stdout, stderr } = await muster(line);
+  expect(stdout + stderr).toContain(text);
+});
+
+/** Runs muster at a terminal, and types the answer. */
+async function atTerminal(line: string, answer: string): Promise<string> {
+  let shown = "";
+  const child = Bun.spawn([musterBinary, ...line.split(" ")], {
+    cwd: scratch,
+    env: { ...process.env, MUSTER_ROOT: cluster.root("node1") },
+    timeout: 100_000,
+    terminal: {
+      data(terminal, bytes) {
+        const text = Buffer.from(bytes).toString();
+        shown += text;
+        if (/(N\]|continue:) $/.test(text)) terminal.write(answer);
+      },
+    },
+  });
+  await child.exited;
+  await until("the last line", 5_000, () => /yes/.test(shown)).catch(() => {});
+  return shown;
+}
+
+test.each(["apply more.yaml", "undo"])(
+  "at a terminal, muster %s asks unless it prints JSON",
+  async (line) => {
+    await muster("maintenance web");
+    await muster("unmaintenance web");
+    expect(await atTerminal(line, "n\n")).toContain("you did not answer yes");
+    expect(await atTerminal(`${line} --json`, "n\n")).toContain("with --json; add --yes");
+  },
+);

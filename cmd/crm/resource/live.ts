@@ -48,8 +48,14 @@ export async function fail(tool: ToolRun): Promise<number> {
 /** Waits, for `--timeout` at most, until the cluster has nothing left to do. */
 export async function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
-  const { showingProgress } = await import("../../../internal/command-support/cluster/mod.ts");
-  return showingProgress(callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 }));
+  const { showingProgress, unlessGivenUp } = await import(
+    "../../../internal/command-support/cluster/mod.ts"
+  );
+  const waiting = callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
+  const answer = await showingProgress(unlessGivenUp(waiting));
+  return (
+    answer ?? { ok: false, error: { code: ExitCode.TIMEOUT, message: "given up", legacy: -62 } }
+  );
 }
 
 /** `--wait`: until the cluster has nothing left to do. */

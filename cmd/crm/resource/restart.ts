@@ -1,5 +1,5 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
-import { ToolError } from "../../../internal/command-support/crm/mod.ts";
+import { ToolError, temporarily } from "../../../internal/command-support/crm/mod.ts";
 import { type Node, type Resource, Role } from "../../../internal/scheduler/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import {
@@ -32,7 +32,9 @@ export async function restart(call: ResourceCall): Promise<number> {
   requireRestartable(call, active(call, node), node);
 
   const keepStopped = () =>
-    bannedFrom === null ? disableForNow(call, id) : banForNow(call, id, bannedFrom);
+    temporarily(() =>
+      bannedFrom === null ? disableForNow(call, id) : banForNow(call, id, bannedFrom),
+    );
   const stopped = await whileStopped(keepStopped, () => {
     output.info(`Waiting for 1 resources to stop:\n * ${id}`);
     return settled(call);

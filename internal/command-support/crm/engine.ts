@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { existsSync } from "node:fs";
 import { ExitCode, ok, type Result } from "../../base/mod.ts";
-import type { CibFailure } from "../../cib/mod.ts";
+import { type CibFailure, TEMPORARY_CLIENT } from "../../cib/mod.ts";
 import { callEngine as callLocal, shutOut } from "../../host/clients/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
 import type { CibCall, CibReply, LocalFailure } from "../../node/mod.ts";
@@ -63,12 +63,20 @@ export function onlyUnsaved({ code, message }: LocalFailure): boolean {
   return true;
 }
 
+const temporary = new AsyncLocalStorage<true>();
+
+/** Marks the changes of `work` as ones that the command is going to take back, such as the stop of a restart. */
+export function temporarily<T>(work: () => Promise<T>): Promise<T> {
+  return temporary.run(true, work);
+}
+
 /** A request to the live CIB. */
 export async function callCib(
   call: CibCall,
   user?: string,
 ): Promise<Result<Omit<CibReply, "version">, LocalFailure>> {
-  const client = /[\w.-]{1,64}$/.exec(process.argv0)?.[0] ?? "muster";
+  const program = /[\w.-]{1,50}$/.exec(process.argv0)?.[0] ?? "muster";
+  const client = temporary.getStore() ? program + TEMPORARY_CLIENT : program;
   const answer = await callEngine("cib", { ...call, client }, { user });
   if (answer.ok || call.operation === "query" || !onlyUnsaved(answer.error)) return answer;
   return ok({ output: null, changed: true });

@@ -12,6 +12,7 @@ export {
   onlyUnsaved,
   reasonOf,
   standIn,
+  temporarily,
 } from "./engine.ts";
 export { hint } from "./hint.ts";
 export {

@@ -2,7 +2,7 @@ import { err, ok, type Result } from "../../base/mod.ts";
 import { diffCib, loosenVersion } from "../../cib/mod.ts";
 import type { CibStore } from "../../pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../xml/mod.ts";
-import { callCib, callEngine, hasPartialView } from "../crm/mod.ts";
+import { callCib, callEngine, hasPartialView, temporarily } from "../crm/mod.ts";
 
 /**
  * The running cluster's CIB, through the engine of this node. Changes go there as a patch without
@@ -21,10 +21,8 @@ export function liveCib(): CibStore {
       const patch = diffCib(before, after, { attributeOrder: true });
       if (patch === null) return ok(null);
       loosenVersion(patch, options?.onlyIfUnchanged);
-      const answer = await callCib({
-        operation: "apply_patch",
-        input: printXml(patch),
-      });
+      const store = () => callCib({ operation: "apply_patch", input: printXml(patch) });
+      const answer = await (options?.isTemporary ? temporarily(store) : store());
       if (answer.ok) return ok(null);
       return err(`Call failed: ${answer.error.message}\n`);
     },

@@ -1,6 +1,7 @@
 import { hostname, userInfo } from "node:os";
 import { accountOf, givenMachineName, namedCaller } from "../../host/os/mod.ts";
 import type { Clock, Runner } from "../../work/mod.ts";
+import { endBySignal } from "./io.ts";
 
 export const CLOCK: Clock = { elapsedMs: () => performance.now(), pause: (ms) => Bun.sleep(ms) };
 
@@ -36,7 +37,6 @@ export async function withClock<T>(work: (runner: Runner) => Promise<T>): Promis
     return await work(thisRunner(() => received !== null));
   } finally {
     stopListening();
-    // Ends by the signal, so that the calling script stops too.
-    if (received !== null) process.kill(process.pid, received);
+    if (received !== null) endBySignal(received);
   }
 }

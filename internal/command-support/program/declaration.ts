@@ -35,6 +35,8 @@ export interface Declaration {
   about?: string;
   /** By verb. A command without verbs has one form, under the empty name. */
   forms: Record<string, Form>;
+  /** Where to find the verbs that users look for here in vain. */
+  otherVerbs?: string;
   /** Whole command lines, each with what it does. */
   examples: Record<string, string>;
   exitCodes: Record<number, string>;

@@ -39,21 +39,50 @@ export function out(text: string): void {
 }
 
 export function errOut(text: string): void {
-  if (!isCaptured()) diversion?.err(text);
-  writeTo(2, text);
+  if (diversion === null || isCaptured()) writeTo(2, text);
+  else diversion.err(text);
 }
 
+/** Gets the text in place of standard output and standard error. */
 interface Diversion {
-  /** Gets the text in place of standard output. */
   out(text: string): void;
-  /** Gets a copy of standard error. */
   err(text: string): void;
+  /** Prints what it has held back. */
+  interrupted(signal: NodeJS.Signals): void;
 }
 
 let diversion: Diversion | null = null;
 
 export function divert(to: Diversion | null): void {
   diversion = to;
+  listen(to !== null);
+}
+
+function listen(isOn: boolean): void {
+  for (const signal of ["SIGINT", "SIGTERM"]) process[isOn ? "on" : "off"](signal, onSignal);
+}
+
+/** A command that listens itself decides when it ends. */
+function onSignal(signal: NodeJS.Signals): void {
+  if (process.listenerCount(signal) === 1) endBySignal(signal);
+}
+
+/** Ends by the signal and not by an exit code, so that the calling script stops too. */
+export function endBySignal(signal: NodeJS.Signals): void {
+  diversion?.interrupted(signal);
+  process.removeAllListeners(signal);
+  process.kill(process.pid, signal);
+}
+
+/** No listener runs while a read blocks, so meanwhile a signal has its default effect. */
+export function readBlocking(fd: number, buffer: Buffer): number {
+  if (diversion === null) return readSync(fd, buffer);
+  listen(false);
+  try {
+    return readSync(fd, buffer);
+  } finally {
+    listen(true);
+  }
 }
 
 /** Prints a question where the user sees it, also while standard output is kept for a result. */
@@ -106,7 +135,7 @@ export function readToEnd(fd: number, limitBytes: number): Buffer | null {
   for (;;) {
     let count = 0;
     try {
-      count = readSync(fd, buffer, 0, buffer.length, null);
+      count = readBlocking(fd, buffer);
     } catch (error) {
       const code = (error as NodeJS.ErrnoException).code;
       if (code === "EAGAIN") {

@@ -16,6 +16,7 @@ export { optionRows, optionsBeside, paragraphsOf, sharedOptions, synopsisOf } fr
 export {
   callerVariable,
   capturing,
+  endBySignal,
   errOut,
   isCaptured,
   out,
@@ -33,7 +34,7 @@ export {
   UsageError,
 } from "./parse-words.ts";
 export { addToResult, noteError, printJson } from "./result.ts";
-export { ask, askLogin, atTerminal, sayOnInterrupt } from "./terminal.ts";
+export { ask, askLogin, atTerminal, confirm, sayOnInterrupt } from "./terminal.ts";
 export { noteUnsaved, takeUnsaved } from "./unsaved.ts";
 export { fileKind, readUserFile, writeUserFile } from "./user-file.ts";
 export {

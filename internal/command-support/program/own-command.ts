@@ -8,9 +8,17 @@ import {
   type Declaration,
   type Form,
   visibleForms,
+  YES_OPTION,
 } from "./declaration.ts";
 import { errOut, out } from "./io.ts";
-import { argumentPlaces, asksForHelp, hasOption, parseWords, UsageError } from "./parse-words.ts";
+import {
+  argumentPlaces,
+  asksForHelp,
+  hasOption,
+  type Options,
+  parseWords,
+  UsageError,
+} from "./parse-words.ts";
 import { noteError, type Style, withStyle } from "./result.ts";
 
 export function ownCommand(declared: Declaration): CommandMain {
@@ -34,7 +42,8 @@ async function run(declared: Declaration, argv: string[], name: string): Promise
     try {
       if (chosen === undefined) throw new UsageError(wrongVerb(declared, verb));
       if (chosen.isRaw) return (await chosen.run({ _: words } as never)) ?? 0;
-      const given = parseWords(words, chosen.options ?? {});
+      // A script need not know which commands ask.
+      const given = parseWords<Options>(words, { ...YES_OPTION, ...chosen.options });
       checkCount(chosen, given._);
       const code = (await chosen.run(given)) ?? 0;
       // The JSON has to have the final exit code.
@@ -76,7 +85,9 @@ function wrongVerb(declared: Declaration, verb: string): string {
   const near = verb === "" ? null : nearest(verb, verbs);
   const choice = verbs.join(", ").replace(/, (?=[^,]*$)/, " or ");
   const advice = near === null ? `say ${choice}; see --help` : `did you mean '${near}'?`;
-  return verb === "" ? advice : `'${verb}' is not a command; ${advice}`;
+  if (verb === "") return advice;
+  const hint = near === null && declared.otherVerbs ? `. ${declared.otherVerbs}` : "";
+  return `'${verb}' is not a command; ${advice}${hint}`;
 }
 
 function checkCount(chosen: Form, given: string[]): void {

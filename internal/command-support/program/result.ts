@@ -1,4 +1,6 @@
 /** `--json`, `--json-lines` and `--quiet`. A command prints as always, and this decides what becomes of its text. */
+import { constants } from "node:os";
+import { isComplaint } from "../../base/mod.ts";
 import { divert, writeTo } from "./io.ts";
 
 export type Style = "text" | "quiet" | "json" | "json-lines";
@@ -12,10 +14,12 @@ interface Pending {
   lines: string[];
   /** The end of that text, which is not a whole line yet. */
   begun: string;
-  /** What it has printed on standard error. */
+  /** What it has printed on standard error. Under `--quiet`, only what has been held back. */
   messages: string[];
   error: string | null;
   keys: object;
+  /** Those that have been added since the last step. */
+  newKeys: object;
   hasDocument: boolean;
 }
 
@@ -27,22 +31,29 @@ export function printJson(document: object, indent?: number): void {
   writeTo(1, `${JSON.stringify(document, null, indent)}\n`);
 }
 
-/** Adds keys to the common JSON. Without `--json` nothing is printed. */
+/** Adds keys to the common JSON, and to the next step of `--json-lines`. Without `--json` nothing is printed. */
 export function addToResult(keys: object): void {
-  if (pending !== null) Object.assign(pending.keys, keys);
+  if (pending === null) return;
+  Object.assign(pending.keys, keys);
+  Object.assign(pending.newKeys, keys);
 }
 
 export function noteError(why: string): void {
   if (pending !== null) pending.error = why.trimEnd();
 }
 
-/** Shows the text that was held back, on standard error: nobody is to answer a question without its plan. */
-export function showHeldText(): void {
-  if (pending === null || pending.style === "json-lines") return;
-  writeTo(2, textOf(pending));
-  if (pending.style === "quiet") Object.assign(pending, { lines: [], begun: "" });
+export function printsJson(): boolean {
+  return pending !== null && pending.style !== "quiet";
 }
 
+/** Shows the text that `--quiet` has held back, on standard error: nobody is to answer a question without its plan. */
+export function showHeldText(): void {
+  if (pending?.style !== "quiet") return;
+  writeTo(2, textOf(pending));
+  Object.assign(pending, { lines: [], begun: "" });
+}
+
+/** The result is printed however the command ends: also by a signal, or by an exception in a timer. */
 export async function withStyle(style: Style, work: () => Promise<number>): Promise<number> {
   // A command that runs inside another one adds to the text of that one.
   if (style === "text" || pending !== null) return work();
@@ -53,21 +64,38 @@ export async function withStyle(style: Style, work: () => Promise<number>): Prom
     messages: [],
     error: null,
     keys: {},
+    newKeys: {},
     hasDocument: false,
   };
   pending = own;
   divert({
     out: (text) => hold(own, text),
-    err: (text) => keep(own.messages, text.trimEnd().split("\n")),
+    err(text) {
+      const isHeld = style === "quiet" && !isComplaint(text);
+      if (!isHeld) writeTo(2, text);
+      if (isHeld || style !== "quiet") keep(own.messages, text.trimEnd().split("\n"));
+    },
+    interrupted(signal) {
+      own.error ??= `interrupted by ${signal}`;
+      finish(128 + constants.signals[signal]);
+    },
   });
-  try {
-    const code = await work();
-    if (style !== "quiet") finishJson(own, code);
-    else if (code !== 0) writeTo(1, textOf(own));
-    return code;
-  } finally {
-    pending = null;
-    divert(null);
+  process.once("exit", finish);
+  const code = await work();
+  process.off("exit", finish);
+  finish(code);
+  return code;
+}
+
+function finish(code: number): void {
+  const own = pending;
+  if (own === null) return;
+  pending = null;
+  divert(null);
+  if (own.style !== "quiet") finishJson(own, code);
+  else if (code !== 0) {
+    writeTo(2, own.messages.map((line) => `${line}\n`).join(""));
+    writeTo(1, textOf(own));
   }
 }
 
@@ -85,8 +113,10 @@ function hold(own: Pending, text: string): void {
   own.begun = lines.pop()!;
   keep(own.lines, lines);
   if (own.style !== "json-lines") return;
-  for (const step of lines.filter(Boolean))
-    writeTo(1, `${JSON.stringify({ atMs: Date.now(), step })}\n`);
+  for (const step of lines.filter(Boolean)) {
+    writeTo(1, `${JSON.stringify({ atMs: Date.now(), step, ...own.newKeys })}\n`);
+    own.newKeys = {};
+  }
 }
 
 function finishJson(own: Pending, exitCode: number): void {

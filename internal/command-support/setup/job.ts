@@ -12,7 +12,7 @@ import {
 import { LIVE_SITE } from "../check/mod.ts";
 import { look } from "../cluster/mod.ts";
 import { liveCib, makeEnvironment } from "../pcs/mod.ts";
-import { ask, complainAs, out, thisRunner, UsageError } from "../program/mod.ts";
+import { complainAs, confirm, out, thisRunner, UsageError } from "../program/mod.ts";
 
 /** How long a cluster may still be busy when the work is to begin. */
 const BUSY_MS = 30_000;
@@ -56,8 +56,8 @@ export async function runJob(
   if (objection !== null) return refused(objection);
   out(plan.map((line) => `${printable(line)}\n`).join(""));
   if (options["dry-run"]) return "done";
-  if (!options.yes && !/^y(es)?$/i.test(ask("Go ahead? [y/N] ")?.trim() ?? ""))
-    return refused("it was not confirmed; without a terminal, add --yes");
+  const refusal = options.yes ? null : confirm("Go ahead? [y/N] ");
+  if (refusal !== null) return refused(refusal);
   const ran = await withLock(
     { store: liveCib(), runner: thisRunner(() => false), kind: command },
     async (lock) => {

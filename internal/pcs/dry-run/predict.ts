@@ -1,3 +1,4 @@
+import { isComplaint } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
 import {
   type ClusterCopy,
@@ -29,8 +30,6 @@ export interface Prediction {
   unknowns: string[];
 }
 
-const COMPLAINT = /^(Error|Warning|Deprecation Warning|Hint)\b/;
-
 /** Runs a verb, with all its checks and waits, against a copy of the cluster. */
 export async function predict(
   verb: (env: PcsEnvironment, output: Output) => Promise<number>,
@@ -40,7 +39,7 @@ export async function predict(
   const trial = new Trial(env);
   // "Node: node2 fenced" must not read as if it had happened.
   const marked = (text: string) =>
-    trial.hasActed && !COMPLAINT.test(text) ? text.replace(/^(?=.)/gm, "(dry run) ") : text;
+    trial.hasActed && !isComplaint(text) ? text.replace(/^(?=.)/gm, "(dry run) ") : text;
   const code = await verb(dryRunEnvironment(trial), {
     out: (text) => output.out(marked(text)),
     err: (text) => output.err(marked(text)),

@@ -138,7 +138,7 @@ export class PcsContext {
     steps: () => Promise<void>,
     takeBack: (cib: Element) => void,
   ): Promise<void> {
-    await this.storeCib("\n");
+    await this.storeCib("\n", true);
     this.completed.add(change);
     try {
       await steps();
@@ -154,10 +154,10 @@ export class PcsContext {
     }
   }
 
-  private async storeCib(lastLine: string): Promise<void> {
+  private async storeCib(lastLine: string, isTemporary = false): Promise<void> {
     const [before, after] = [this.source, this.working];
     if (before === null || after === null) throw new Error("no CIB was read that could be stored");
-    const written = await this.env.cib.write(before, after);
+    const written = await this.env.cib.write(before, after, { isTemporary });
     if (!written.ok) {
       const booleans = whyInvalid(before) === null ? checkSchemaBooleans(after) : [];
       if (booleans.length > 0) throw new LibraryError(booleans);

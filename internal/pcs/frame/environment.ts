@@ -20,12 +20,13 @@ export interface CibStore {
   /**
    * Stores what differs between the CIB that was read and the one to be. Concurrent changes of
    * other parts survive; with `onlyIfUnchanged`, any change of the configuration since `before` has
-   * this one refused. The error is what the writer prints.
+   * this one refused. `isTemporary`: the command is going to take it back, so `muster undo` passes over it.
+   * The error is what the writer prints.
    */
   write(
     before: Element,
     after: Element,
-    options?: { onlyIfUnchanged: boolean },
+    options?: { onlyIfUnchanged?: boolean; isTemporary?: boolean },
   ): Promise<Result<null, string>>;
   /** The CIB upgraded to the newest schema (stored so), or why that failed. */
   upgrade(): Promise<Result<Element, string>>;
@@ -165,6 +166,11 @@ export interface PcsEnvironment {
   edit(editor: string, text: string): Promise<Result<Uint8Array, string>>;
   /** How a dry run lists a change of the configuration. Where this gives no lines, it shows the XML. */
   describeChange?(before: Element, after: Element): Promise<string[]>;
+  /**
+   * Set if a command of muster's own runs the verb. That command tells the outcome itself, and its moves leave no
+   * constraint: it is removed after a failure, and expires after `lifetimeS` if the command is killed.
+   */
+  readonly ownCommand?: { lifetimeS: number };
   /** Has a line printed if the user interrupts pcs, until the function returned is called. */
   sayOnInterrupt?(line: string): () => void;
   /** Asks the user for a line; null when nobody answers. */

@@ -23,6 +23,7 @@ export async function withSideEffects(
   if (!before.ok || (await env.cib.isPartial?.())) return verb();
   const job = otherJob(before.value, env.nowMs);
   if (job !== null) context.report.warning(`This may disturb planned work: ${english(job)}`);
+  if (env.ownCommand !== undefined) return verb();
   const [noun, action, ...names] = words;
   if (noun === "cluster" && action === "stop") {
     // Afterwards, this node may have no cluster to ask.

@@ -80,18 +80,25 @@ async function carryOut(
   const { id, node, before } = move;
   const removed = `Location constraint created to move resource '${id}' has been removed`;
   await tryOut(context, move, moved, cleared);
-  await store(context, original, moved);
+  await store(context, original, moved, true);
   context.report.info(`Location constraint to move resource '${id}' has been created`);
-  await context.waitForIdle(wait);
-  const now = await context.env.cib.read();
-  if (!now.ok) throw new LibraryError(error(now.error));
-  if (!(await hasMoved(context, move, now.value))) {
-    // Left in place, it would keep the service down or move it at some later cleanup.
+  let staysOnFailure = context.env.ownCommand === undefined;
+  try {
+    await context.waitForIdle(wait);
+    const now = await context.env.cib.read();
+    if (!now.ok) throw new LibraryError(error(now.error));
+    if (!(await hasMoved(context, move, now.value))) {
+      // Left in place, it would keep the service down or move it at some later cleanup.
+      staysOnFailure = false;
+      throw notMoved(id);
+    }
+    await ensureStays(context, move, now.value, [moved, cleared], staysOnFailure);
+  } catch (failure) {
+    if (staysOnFailure) throw failure;
     await store(context, moved, original);
     context.report.info(removed);
-    throw notMoved(id);
+    throw failure;
   }
-  await ensureStays(context, move, now.value, [moved, cleared], true);
   await store(context, moved, cleared);
   context.report.info(removed);
   await context.waitForIdle(wait);
@@ -114,7 +121,8 @@ async function withConstraint(
   node: string | null,
   promoted: boolean,
 ): Promise<Element> {
-  const argv = moveCommand("move", id, node, promoted);
+  const own = context.env.ownCommand;
+  const argv = moveCommand("move", id, node, promoted, own && `PT${own.lifetimeS}S`);
   const run = await context.env.toolOnCopy(printXml(cib), argv);
   if (run.code !== 0) throw new LibraryError(error(refusal(id, run, "move")));
   return parsed(run.cib);
@@ -135,10 +143,15 @@ async function withoutConstraint(
 }
 
 /** Only the constraints: a copy's epoch is outdated by any other change, and ACLs guard it. */
-async function store(context: PcsContext, from: Element, to: Element): Promise<void> {
+async function store(
+  context: PcsContext,
+  from: Element,
+  to: Element,
+  isTemporary = false,
+): Promise<void> {
   const changed = from.clone();
   constraintsOf(changed).replaceWith(constraintsOf(to).clone());
-  const written = await context.env.cib.write(from, changed);
+  const written = await context.env.cib.write(from, changed, { isTemporary });
   if (!written.ok) throw new LibraryError(error(`Unable to update cib\n${written.error}\n`));
 }
 

@@ -2,8 +2,14 @@ import { expect, test } from "bun:test";
 import { takeBack, undoableChanges } from "../../../internal/changes/mod.ts";
 import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 
-function cib({ resources = "", constraints = "", node = "", properties = "" }): Element {
-  const parsed = parseXml(`<cib><configuration>
+function cib({
+  resources = "",
+  constraints = "",
+  node = "",
+  properties = "",
+  client = "pcs",
+}): Element {
+  const parsed = parseXml(`<cib update-client="${client}"><configuration>
     <crm_config><cluster_property_set id="options">${properties}</cluster_property_set></crm_config>
     <nodes><node id="1" uname="n1"><instance_attributes id="n">${node}</instance_attributes></node></nodes>
     <resources>${resources}</resources><constraints>${constraints}</constraints></configuration></cib>`);
@@ -20,20 +26,22 @@ const group = (...ids: string[]) => ({
 });
 type State = Parameters<typeof cib>[0];
 
-const changesOf = (states: State[], apartMs = 1000) =>
-  undoableChanges(states.map((state, at) => ({ cib: cib(state), atMs: at * apartMs })));
+const changesOf = (states: State[]) =>
+  undoableChanges(states.map((state, at) => ({ cib: cib(state), atMs: at * 1000 })));
 
 /** The last state without one change, or what is in the way. */
-function undone(states: State[], which = -1, apartMs?: number): string {
+function undone(states: State[], which = -1): string {
   const now = cib(states.at(-1)!);
-  const taken = takeBack(changesOf(states, apartMs).at(which)!, now);
+  const changes = changesOf(states);
+  const taken = takeBack(changes.at(which)!, changes.slice(which).slice(1), now);
   return taken.ok ? printXml(now) : `conflict: ${taken.error}`;
 }
 const text = (state: State) => printXml(cib(state));
 
+const client = "pcs-temporary";
 const DELETION = [
   { resources: primitive("a") + primitive("b") + primitive("c") },
-  { resources: primitive("a") + primitive("b", "Stopped") + primitive("c") },
+  { resources: primitive("a") + primitive("b", "Stopped") + primitive("c"), client },
   { resources: primitive("a") + primitive("c") },
 ];
 
@@ -41,8 +49,9 @@ test("a deleted resource comes back enabled, in its place", () => {
   expect(undone(DELETION)).toBe(text(DELETION[0]!));
 });
 
-test("one that was disabled long before its deletion comes back disabled", () => {
-  expect(undone(DELETION, -1, 86_400_000)).toBe(text(DELETION[1]!));
+test("one that was disabled on purpose before its deletion comes back disabled", () => {
+  const stopped = { ...DELETION[1]!, client: "pcs" };
+  expect(undone(DELETION.with(1, stopped))).toBe(text(stopped));
 });
 
 test("later changes stay, and so does what agents have written since", () => {
@@ -82,15 +91,47 @@ test("the order of a group is taken back", () => {
   );
 });
 
+const steady = { resources: primitive("a") };
+const stopped = { resources: primitive("a", "Stopped") };
+const more = { resources: primitive("a") + primitive("b") };
+const banned = { ...steady, constraints: '<rsc_location id="cli-ban-a-on-n1"/>' };
+
 test.each([
-  [
-    "a move",
-    { resources: primitive("a"), constraints: '<rsc_location id="cli-prefer-a"/>' },
-    [true],
-  ],
-  ["a restart", { resources: primitive("a", "stopped") }, [true]],
-  ["a stop and a start", { resources: primitive("a", "Stopped") }, [false, false]],
-])("whether %s leaves nothing to take back", (_, between, passing) => {
-  const steady = { resources: primitive("a") };
-  expect(changesOf([steady, between, steady]).map((each) => "passing" in each)).toEqual(passing);
+  ["a move", [{ ...banned, client }, steady], 0],
+  ["a restart", [{ ...stopped, client }, steady], 0],
+  ["a ban and its end", [banned, steady], 2],
+  ["a stop and a start", [stopped, steady], 2],
+  ["a move that has left its ban", [{ ...banned, client }], 1],
+])("%s counts as so many changes", (_, later, count) => {
+  expect(changesOf([steady, ...later])).toHaveLength(count);
+});
+
+test("a change during a move is the only one", () => {
+  const states = [steady, { ...banned, client }, { ...banned, ...more }, more];
+  expect(changesOf(states)).toHaveLength(1);
+  expect(undone(states)).toBe(text(steady));
+});
+
+test.each([
+  ["a start", [steady]],
+  ["a start and another stop", [steady, stopped]],
+])("a stop is not taken back after %s", (_, later) => {
+  expect(undone([steady, stopped, ...later], 0)).toBe("conflict: a-role");
+});
+
+test("DRBD's guard comes back with its resource, and goes with it", () => {
+  const guarded = {
+    ...steady,
+    constraints: '<rsc_location id="drbd-fence-by-handler-r0-a" rsc="a"/>',
+  };
+  expect(undone([guarded, {}])).toBe(text(guarded));
+  expect(undone([{}, steady, guarded])).toBe(text({}));
+});
+
+test("a guard that DRBD has lifted stays lifted", () => {
+  const guarded = {
+    ...steady,
+    constraints: '<rsc_location id="drbd-fence-by-handler-r0-a" rsc="a"/>',
+  };
+  expect(undone([guarded, { ...guarded, ...more }, more])).toBe(text(steady));
 });
