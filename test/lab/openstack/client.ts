@@ -89,8 +89,8 @@ export function ensureTrueVerdicts(kinds: string[], fromS: number, noticeS = NOT
   const well = saidWell(fromS);
   for (const kind of kinds)
     for (const [began, ended] of outages(kind, fromS)) {
-      // The service may have returned in the pause after the last write that failed.
-      const failedS = writes(kind).findLast(({ ok, beganS }) => !ok && beganS < ended)!.endedS;
+      // The service may have returned while the client was still waiting to hear that its last write had failed.
+      const failedS = writes(kind).findLast(({ ok, beganS }) => !ok && beganS < ended)!.beganS;
       const late = well.find((asked) => asked > began + noticeS && asked < failedS);
       const after = (late ?? began) - began;
       ensure(late === undefined, `all was "well" after ${after.toFixed(0)} s without a ${kind}`);
