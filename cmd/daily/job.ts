@@ -151,7 +151,13 @@ export function carryOut(
     else if (hasFailed && !isGivenUp) complain();
     const { services, sentences } = judge(before.facts, now.facts, goal);
     addToResult({ services, settled: isSettled });
-    if (isSettled && !isGivenUp) return Math.max(end(sentences), Number(hasFailed));
+    if (isSettled && !isGivenUp) {
+      // The failed operation may be another service's, and the state alone then hides that the command has failed.
+      const isHidden = hasFailed && failures !== "" && sentences.every(([, isMet]) => isMet);
+      if (isHidden) complain();
+      if (hasFailed && goal.done !== undefined) sentences.push([goal.givenUp ?? "", false]);
+      return Math.max(end(sentences), Number(hasFailed));
+    }
     const last = [
       isInterrupted() ? "Interrupted." : "The time is up.",
       (hasFailed && goal.givenUp) || "The change stays in effect.",

@@ -215,6 +215,10 @@ them for 15 seconds. To start the cluster on a node, use 'pcs cluster start'.`,
 function standbyOrder(isOn: boolean): Choose {
   return ({ facts }, { _: names }) => {
     for (const name of names) requireNode(facts, name);
+    // Otherwise the standby would take effect later, when the maintenance ends.
+    for (const service of isOn ? serviceNames(facts) : [])
+      if (stateOf(facts, service).nodes.some((node) => names.includes(node)))
+        requireManaged(facts, service);
     const about = (now: Facts): [string, boolean][] =>
       now.nodes
         .filter(({ name }) => names.includes(name))

@@ -7,12 +7,12 @@ import { serveJobs } from "../../internal/host/daemon/mod.ts";
 import {
   concessionNotices,
   doubleRuns,
-  failCount,
   type Look,
   lookOf,
   nextTryS,
   primitivesOf,
   schedule,
+  thresholdReached,
   type WorkingSet,
 } from "../../internal/scheduler/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
@@ -73,11 +73,10 @@ function decide({ cib: text, time, lookOn }: ScheduleJob): ScheduleDone {
 function barredIn(working: WorkingSet): EventOf<"threshold-reached">[] {
   const barred: EventOf<"threshold-reached">[] = [];
   for (const each of working.resources.flatMap(primitivesOf)) {
-    if (each.migrationThreshold === 0 || each.failureIgnored) continue;
     for (const node of working.nodes) {
-      const { count } = failCount(working, node, each, { effective: true, fillers: true }, null);
-      if (count >= each.migrationThreshold && nextTryS(working, each) === 0)
-        barred.push({ kind: "threshold-reached", resource: each.top().id, node: node.name });
+      const reached = thresholdReached(working, each, node);
+      if (reached !== null && nextTryS(working, each) === 0)
+        barred.push({ kind: "threshold-reached", resource: reached.resource.id, node: node.name });
     }
   }
   return barred.slice(0, MOST_ALARMS);

@@ -66,6 +66,7 @@ export { type Place, placesOf } from "./places.ts";
 export {
   guardsData,
   isMoveOrBan,
+  lastClient,
   ROLLING_SET,
   rollingValue,
   TEMPORARY_CLIENT,

@@ -55,3 +55,9 @@ export function isMoveOrBan({ name, id }: Element): boolean {
 
 /** The end of `update-client` after a change that its command is going to take back. Saved CIBs have it, so it never changes. */
 export const TEMPORARY_CLIENT = "-temporary";
+
+/** The program that has made the last change, as the tools print it: without that mark. */
+export function lastClient(cib: Element): string | null {
+  const client = cib.get("update-client");
+  return client?.endsWith(TEMPORARY_CLIENT) ? client.slice(0, -TEMPORARY_CLIENT.length) : client;
+}

@@ -105,6 +105,19 @@ test.each(["stop", "start", "restart", "move"])("in maintenance, %s is refused",
   expect(run("cibadmin -Q -o resources").output).not.toMatch(/stopped/i);
 });
 
+test("in maintenance, a standby is refused too", () => {
+  run("muster maintenance --all");
+  const { code } = run("muster standby node1 node2");
+  run("muster unmaintenance --all");
+  expect([code, run("cibadmin -Q -o nodes").output.includes('value="on"')]).toEqual([2, false]);
+});
+
+test("the status names the tool that has made a temporary change by its usual name", () => {
+  const marked = `cibadmin -Q | sed 's/update-client="[^"]*"/update-client="pcs-temporary"/' >marked.xml`;
+  const shown = run(`cd "$(mktemp -d)"; ${marked}; crm_mon -1 --xml-file marked.xml; rm -r "$PWD"`);
+  expect(shown.output).toContain(" via pcs on ");
+});
+
 test.each([
   ["web", "--all"],
   ["web", "app"],

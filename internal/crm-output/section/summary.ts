@@ -1,5 +1,5 @@
 import { CRM_FEATURE_SET } from "../../base/mod.ts";
-import { isNewerFeatureSet } from "../../cib/mod.ts";
+import { isNewerFeatureSet, lastClient } from "../../cib/mod.ts";
 import { rulesOf, type WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { Section } from "../options.ts";
@@ -101,13 +101,10 @@ function dcLine(working: WorkingSet, nodeIds: boolean): Span[] {
 
 /** When the configuration was changed last, by whom, with what and where. */
 function lastChange(cib: Element): string {
-  const part = (word: string, name: string) => {
-    const value = cib.get(name) ?? "";
-    return value === "" ? "" : ` ${word} ${value}`;
-  };
+  const part = (word: string, value: string | null): string => (value ? ` ${word} ${value}` : "");
   const when = cib.get("cib-last-written") ?? "";
-  const who = `${part("by", "update-user")}${part("via", "update-client")}`;
-  return `${when}${who}${part("on", "update-origin")}`;
+  const who = `${part("by", cib.get("update-user"))}${part("via", lastClient(cib))}`;
+  return `${when}${who}${part("on", cib.get("update-origin"))}`;
 }
 
 function countLine({ all, disabled, blocked }: InstanceCounts): Span[] {
@@ -202,7 +199,7 @@ export function summaryXml(
       new Element("last_change", {
         time: cib.get("cib-last-written") ?? "",
         user: cib.get("update-user") ?? "",
-        client: cib.get("update-client") ?? "",
+        client: lastClient(cib) ?? "",
         origin: cib.get("update-origin") ?? "",
       }),
     );

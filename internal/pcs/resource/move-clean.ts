@@ -92,7 +92,13 @@ async function carryOut(
       staysOnFailure = false;
       throw notMoved(id);
     }
-    await ensureStays(context, move, now.value, [moved, cleared], staysOnFailure);
+    await ensureStays(
+      context,
+      move,
+      now.value,
+      [moved, cleared],
+      staysOnFailure ? "stays" : "is-removed",
+    );
   } catch (failure) {
     if (staysOnFailure) throw failure;
     await store(context, moved, original);
@@ -184,7 +190,7 @@ async function tryOut(
   const outcome = parsed(simulation.cib);
   if (!(await hasMoved(context, move, outcome))) throw notMoved(move.id);
   levelPromotionScores(outcome, move);
-  await ensureStays(context, move, outcome, [moved, cleared], false);
+  await ensureStays(context, move, outcome, [moved, cleared], "is-not-written");
 }
 
 /** Whether a primitive of a transition graph is the moved resource, or is inside it. */
@@ -224,7 +230,7 @@ async function ensureStays(
   move: Move,
   cib: Element,
   [moved, cleared]: [Element, Element],
-  constraintIsThere: boolean,
+  constraint: "is-not-written" | "stays" | "is-removed",
 ): Promise<void> {
   const { graph } = await simulate(context, takeBack(cib, moved, cleared));
   const disturbing = operationsOf(graph).filter(
@@ -237,13 +243,15 @@ async function ensureStays(
     `Unable to ensure that moved resource '${move.id}'${others} will stay on the same node after ` +
     "a constraint used for moving it is removed.";
   const target = move.node === null ? [move.id] : [move.id, move.node];
-  if (!constraintIsThere) {
+  if (constraint !== "stays") {
+    const outcome =
+      constraint === "is-removed" ? "it has been moved, and now goes back" : "nothing was changed";
     const words = context.options.has("--promoted") ? [...target, "--promoted"] : target;
     const command = shell`pcs resource move-with-constraint ${words}`;
     throw new LibraryError([
       error(text),
       info(
-        `Hint: nothing was changed; to move the resource and keep it there with a constraint, run '${command}'`,
+        `Hint: ${outcome}; to move the resource and keep it there with a constraint, run '${command}'`,
       ),
     ]);
   }
