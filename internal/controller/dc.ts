@@ -356,6 +356,8 @@ export class DesignatedController {
 
   #startRun(view: DcView, delayed = false): void {
     if (this.#runPending || (this.#leaving && this.#transitions.any)) return;
+    if (this.#transitions.keepsFreeSetWaiting)
+      return this.#evaluate("resources that had to wait are free", view);
     if (!this.#transitions.isDecisionDue(this.#wanted)) return;
     this.#wanted = true;
     if (this.#waits.anyBut(view.isEmptying ? NOT_FOR_STOPS : [])) return;

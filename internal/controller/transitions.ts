@@ -1,6 +1,6 @@
 import { INFINITY_SCORE, withoutInstance } from "../base/mod.ts";
 import type { DcEffect, DcOptions } from "./dc-types.ts";
-import type { Graph } from "./graph.ts";
+import type { Graph, Synapse } from "./graph.ts";
 import { Slots } from "./slots.ts";
 import type { SuppressedActions } from "./suppressed.ts";
 import { Transition } from "./transition.ts";
@@ -71,15 +71,37 @@ export class Transitions {
     if (!isWanted && sets.size === 0) return false;
     if (!this.any) return true;
     if (!this.canOverlap || this.#slots.hasNew) return false;
-    const open = this.#live.flatMap(({ transition }) => transition.open());
-    if (open.some(concernsWholeNode)) return false;
-    // A set that the last decision had to leave out is free again.
-    return isWanted || !sets.isSubsetOf(new Set(open.map(({ set }) => set)));
+    const open = this.#open();
+    return !open.some(concernsWholeNode) && (isWanted || this.#hasFreeSet(open));
+  }
+
+  /**
+   * Whether a set that had to wait is free, and only a shutdown or the like that has not begun keeps it from
+   * being decided. That may be behind a slow stop, so its transition is better aborted.
+   */
+  get keepsFreeSetWaiting(): boolean {
+    if (this.#busyAtInput.sets.size === 0 || !this.canOverlap || this.#slots.hasNew) return false;
+    const blockers = this.#live.flatMap(({ transition }) =>
+      transition
+        .open()
+        .filter(concernsWholeNode)
+        .map(({ actions }) => transition.aborted || transition.isPending(actions[0]!.id)),
+    );
+    return blockers.length > 0 && !blockers.includes(true) && this.#hasFreeSet(this.#open());
+  }
+
+  #open(): Synapse[] {
+    return this.#live.flatMap(({ transition }) => transition.open());
+  }
+
+  /** Whether a set that the last decision had to leave out is no longer busy. */
+  #hasFreeSet(open: Synapse[]): boolean {
+    return !this.#busyAtInput.sets.isSubsetOf(new Set(open.map(({ set }) => set)));
   }
 
   /** The scheduler gets its input. Results that come later are not in it, so their sets stay withheld. */
   noteInput(): void {
-    this.#busyAtInput = busyWith(this.#live.flatMap(({ transition }) => transition.open()));
+    this.#busyAtInput = busyWith(this.#open());
   }
 
   add(id: number, graph: Graph, suppress: (graph: Graph) => SuppressedActions): void {

@@ -2,7 +2,7 @@
 
 import {
   type Graph,
-  isMigration,
+  type GraphAction,
   isOfConnection,
   nodesOf,
   type Synapse,
@@ -15,8 +15,8 @@ export interface Busy {
   /** The members of these sets, as they were when each transition was decided. */
   resources: ReadonlySet<string>;
   nodes: ReadonlySet<string>;
-  /** Both ends of the migrations. */
-  migratingNodes: ReadonlySet<string>;
+  /** The same without notifications, which may still be planned for a node that is lost. */
+  operatingNodes: ReadonlySet<string>;
   /** Some action is for a remote node or a guest. */
   hasRemoteWork: boolean;
 }
@@ -28,7 +28,9 @@ export function busyWith(open: readonly Synapse[]): Busy {
     sets,
     resources: new Set(sets.values().flatMap(({ members }) => members)),
     nodes: new Set(actions.flatMap(nodesOf)),
-    migratingNodes: new Set(actions.filter(isMigration).flatMap(nodesOf)),
+    operatingNodes: new Set(
+      actions.filter(({ operation }) => operation !== "notify").flatMap(nodesOf),
+    ),
     hasRemoteWork: actions.some(({ router }) => router !== null),
   };
 }
@@ -49,11 +51,18 @@ export function withheldFrom(graph: Graph, busy: Busy, dc: string): Set<Synapse>
   if (!graph.hasTiedSets) return new Set(graph.synapses);
   const bySet = Map.groupBy(graph.synapses, ({ set }) => set);
   const isBusy = (resource: string): boolean => busy.resources.has(resource);
+  const waiting = graph.synapses.filter(
+    (each) => concernsWholeNode(each) && waitsForNode(each, busy, dc),
+  );
+  // If other sets went ahead, what waits for everything would also have to wait for their operations.
+  const holdsAll = waiting.some((each) => each.isOfRemoteNode || isFencingOf(each.actions[0]!, dc));
   const withheld = new Set([
     ...[...bySet].flatMap(([set, synapses]) =>
-      set?.members.some(isBusy) || set?.follows.some(isBusy) ? synapses : [],
+      set !== null && (holdsAll || set.members.some(isBusy) || set.follows.some(isBusy))
+        ? synapses
+        : [],
     ),
-    ...graph.synapses.filter((each) => concernsWholeNode(each) && waitsForNode(each, busy, dc)),
+    ...waiting,
   ]);
   const waiters = Map.groupBy(
     graph.synapses.flatMap((synapse) => synapse.inputs.map((input) => ({ input, synapse }))),
@@ -71,15 +80,20 @@ export function withheldFrom(graph: Graph, busy: Busy, dc: string): Set<Synapse>
 }
 
 function waitsForNode({ isOfRemoteNode, actions }: Synapse, busy: Busy, dc: string): boolean {
-  const { operation, node, downed } = actions[0]!;
+  const { node } = actions[0]!;
   // A connection carries the work of its node, and guests can be nested.
   if (isOfConnection(actions[0]!)) return busy.hasRemoteWork;
   // The end of a guest's machine is a fencing whose notifications nobody keeps.
   // And only the DC knows what is busy, and which notifications are owed.
   if (isOfRemoteNode || node === dc) return true;
-  // A migration that loses one of its ends could still start the service at the other.
-  const isFencing = operation === "stonith" && downed.length > 0;
-  return (isFencing ? busy.migratingNodes : busy.nodes).has(node ?? "");
+  // A lost node has no operation under way, except a migration whose other end could still start the service.
+  // On a node that lives, the operation's result may call the fencing off.
+  return (isFencingOf(actions[0]!, node) ? busy.operatingNodes : busy.nodes).has(node ?? "");
+}
+
+/** An unfencing takes no node down. */
+function isFencingOf({ operation, node, downed }: GraphAction, target: string | null): boolean {
+  return operation === "stonith" && downed.length > 0 && node === target;
 }
 
 export function without(graph: Graph, withheld: ReadonlySet<Synapse>): Graph {

@@ -2,7 +2,14 @@
 
 import { historiesOf, isPending, lastOperation, statesOf } from "../cib/mod.ts";
 import { joined, type Message, say } from "../messages/mod.ts";
-import { type Action, type Resource, type Tie, Ties, type WorkingSet } from "../scheduler/mod.ts";
+import {
+  type Action,
+  concernsRemoteNode,
+  type Resource,
+  type Tie,
+  Ties,
+  type WorkingSet,
+} from "../scheduler/mod.ts";
 import { serviceName } from "./placement.ts";
 
 /** An operation that has begun only now holds nothing up for long. */
@@ -27,6 +34,7 @@ export function holdUps(working: WorkingSet): (resource: Resource) => HoldUp | n
   const ties = new Ties(working);
   const due = Map.groupBy(working.actions.filter(isDue), ({ resource }) => ties.setOf(resource!));
   const waitsForAll = !working.properties.get("independent-recovery");
+  const ofNode = heldUpByNode(working, slow);
   return (resource) => {
     if (slow.includes(resource) || !resource.actions.some(isDue)) return null;
     const set = ties.setOf(resource);
@@ -42,8 +50,22 @@ export function holdUps(working: WorkingSet): (resource: Resource) => HoldUp | n
         return holdUp(earlier, [...before, { kind, id }, ...ties.chain(first, earlier)]);
       }
     }
-    return waitsForAll ? holdUp(slow[0]!, null) : null;
+    return waitsForAll ? holdUp(slow[0]!, null) : ofNode;
   };
+}
+
+/** The fencing of a node that lives waits for the operations there. That of the DC, or the recovery of a guest, waits for all. */
+function heldUpByNode({ actions }: WorkingSet, slow: Resource[]): HoldUp | null {
+  for (const action of actions) {
+    const { task, node, resource, optional, runnable } = action;
+    if (optional || !runnable || node === null || resource?.isConnection) continue;
+    const isFencing = task === "stonith" && node.unclean;
+    const waitsForAll = concernsRemoteNode(action) || (isFencing && node.isDc);
+    const first = slow.find((each) => waitsForAll || (isFencing && each.pendingNode === node));
+    if (first !== undefined)
+      return holdUp(first, [{ kind: "node", id: resource?.id ?? node.name }]);
+  }
+  return null;
 }
 
 function holdUp(resource: Resource, ties: Tie[] | null): HoldUp {

@@ -13,6 +13,7 @@ export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> =
   "held-up.tie.colocation": "共置约束 {id}",
   "held-up.tie.deleted": "已删除的资源 {id}（它可能是同一个服务）",
   "held-up.tie.guest": "客户机 {id}",
+  "held-up.tie.node": "对 {id} 的隔离或恢复（不能与该操作重叠）",
   "held-up.tie.order": "顺序约束 {id}",
   "held-up.tie.utilization": "两者共用的节点容量",
   "held-up.tied": "必须先等 {resource} 在 {node} 上的[task]操作结束，原因是{why}",

@@ -12,6 +12,7 @@ export const ENGLISH_FORECASTS = {
   "held-up.tie.colocation": "the colocation {id}",
   "held-up.tie.deleted": "the deleted resource {id}, which may be the same service",
   "held-up.tie.guest": "the guest {id}",
+  "held-up.tie.node": "the fencing or recovery of {id}, which must not overlap it",
   "held-up.tie.order": "the order {id}",
   "held-up.tie.utilization": "the nodes' capacity, which both use",
   "held-up.tied": "the {task} of {resource} on {node} has to end first, because of {why}",

@@ -26,7 +26,7 @@ export { type DoubleRun, doubleRuns } from "./safety/double-runs.ts";
 export { doubtsAbout } from "./safety/doubts.ts";
 export { concessionNotices } from "./safety/replan.ts";
 export { decide, type ScheduleResult, schedule, unpackStatus } from "./schedule.ts";
-export { TIE_KINDS, type Tie, Ties } from "./ties.ts";
+export { concernsRemoteNode, TIE_KINDS, type Tie, Ties } from "./ties.ts";
 export { failCount } from "./unpack/fail-count.ts";
 export { resourceParameters } from "./unpack/meta.ts";
 export { compareAge, sortByAge } from "./unpack/op-age.ts";

@@ -22,9 +22,10 @@ export const TIE_KINDS = [
   "utilization",
   "attribute",
   "deleted",
+  "node",
 ] as const;
 
-/** Why one resource waits for another. `id` names the constraint or the node attribute. */
+/** Why one resource waits for another. `id` names the constraint, the node attribute or the node. */
 export interface Tie {
   kind: (typeof TIE_KINDS)[number];
   id: string;
@@ -162,6 +163,12 @@ export function namesOf(top: Resource): string[] {
   ];
   const inner = [...top.children, ...parts].flatMap((part) => (part ? namesOf(part) : []));
   return [...new Set([withoutInstance(top.id), ...inner])];
+}
+
+/** These actions change what is known of a whole remote node or guest. */
+export function concernsRemoteNode({ resource, node, task, pseudo }: Action): boolean {
+  if (resource === null) return task === "maintenance_nodes" || node?.isRemote === true;
+  return !pseudo && [resource, ...resource.launched].some(({ isConnection }) => isConnection);
 }
 
 function append<Value>(lists: Map<Resource, Value[]>, key: Resource, value: Value): void {

@@ -87,8 +87,8 @@ export const OVERLAP_BUGS: readonly Bug[] = [
   {
     name: "fencing-passes-a-migration",
     file: "controller/withhold.ts",
-    from: "isFencing ? busy.migratingNodes",
-    to: "isFencing ? new Set<string>()",
+    from: "? busy.operatingNodes",
+    to: "? new Set<string>()",
     test: [TESTS, "waits for a migration"],
   },
   {

@@ -3,7 +3,7 @@
 import type { Action } from "../model/action.ts";
 import type { Resource } from "../model/resource.ts";
 import type { WorkingSet } from "../model/working-set.ts";
-import { namesOf, Ties } from "../ties.ts";
+import { concernsRemoteNode, namesOf, Ties } from "../ties.ts";
 import type { GraphWriter } from "./writer.ts";
 
 export class TiedSetWriter {
@@ -36,10 +36,4 @@ export class TiedSetWriter {
       writer.close();
     }
   }
-}
-
-/** These actions change what is known of a whole remote node or guest. */
-function concernsRemoteNode({ resource, node, task, pseudo }: Action): boolean {
-  if (resource === null) return task === "maintenance_nodes" || node?.isRemote === true;
-  return !pseudo && [resource, ...resource.launched].some(({ isConnection }) => isConnection);
 }

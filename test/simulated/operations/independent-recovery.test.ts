@@ -287,6 +287,70 @@ describe("what concerns a whole node", () => {
     expect(cluster.machine("node1").engine).toBeNull();
   });
 
+  test("a shutdown behind a slow stop does not delay what has become free", () => {
+    const { cluster, end } = site({
+      resources: WEB + LATE + service("next") + service("heavy", PATIENT),
+      constraints: `<rsc_order id="o" first="late" then="next"/>${on("next", "node2")}${on("heavy", "node3")}`,
+    });
+    slowly(cluster, "heavy/stop");
+    cluster.world.script("*/late/start", { takesMs: 5_000 });
+    setMeta(cluster, "late", { "target-role": "Started" }, 1_000);
+    cluster.machine("node3").shutDown();
+    cluster.run(6_000);
+    expect(cluster.world.where("next")).toEqual(["node2"]);
+    end();
+    expect(cluster.machine("node3").engine).toBeNull();
+  });
+
+  test("a node that lives is not fenced for a role that it is just giving up", () => {
+    const ticket =
+      '<rsc_ticket id="t" rsc="db-clone" rsc-role="Promoted" ticket="T" loss-policy="fence"/>';
+    const { cluster, end } = site({ constraints: ticket });
+    const grant = (granted: boolean): void => {
+      const input = `<status><tickets><ticket_state id="T" granted="${granted}"/></tickets></status>`;
+      cluster.cib("node1", { operation: "modify", scope: "status", allowCreate: true, input });
+    };
+    grant(true);
+    cluster.call("node1", "attributeUpdate", { name: "master-db", value: "10", node: "node3" });
+    settle(cluster);
+    expect(cluster.world.isPromoted("node3", "db")).toBe(true);
+    cluster.world.script("*/db/demote", { takesMs: 10_000 });
+    setMeta(cluster, "db", { "target-role": "Unpromoted" }, 2_000);
+    grant(false);
+    end();
+    expect(fenced(cluster)).toEqual([]);
+  });
+
+  test("a guest's recovery does not wait for a slow start that comes after it", () => {
+    const machine = service(
+      "vm",
+      [MONITOR],
+      pairs("meta_attributes", "m", { "remote-node": "guest" }),
+    );
+    const outside = ["late", "heavy"].map((id) => on(id, "guest").replace("50", "-INFINITY"));
+    const constraints = [on("vm", "node3"), on("heavy", "node3"), on("late", "node2"), ...outside];
+    const resources = machine + LATE + service("heavy", PATIENT);
+    const cluster = new Site(
+      1,
+      cibOf({ resources, constraints: constraints.join(""), properties: ON }),
+    );
+    settle(cluster);
+    slowly(cluster, "heavy/start");
+    cluster.world.script("*/late/start", { takesMs: 15_000 });
+    setMeta(cluster, "late", { "target-role": "Started" }, 1_000);
+    cluster.machine("node3").powerOff();
+    cluster.run(10_000);
+    const { node, clockMs: nowMs } = cluster.machine("node1");
+    const [explained] = explainResource(
+      schedule(node!.cib, { nowMs, explain: true }).working,
+      "vm",
+      null,
+    );
+    expect(explained!.remarks.join()).toContain("the start of late on node2 has to end first");
+    cluster.run(10_000);
+    expect(cluster.world.where("vm")).toHaveLength(1);
+  });
+
   test("a fencing waits for a migration to its node", () => {
     const migrant = service(
       "late",
