@@ -33,6 +33,11 @@ before its time runs out. A program that puts itself into the background cannot 
 <shortdesc lang="en">Working directory</shortdesc>
 <content type="string" default="/" />
 </parameter>
+<parameter name="user">
+<longdesc lang="en">User as whom the program runs, with that user's groups and home folder. It must exist on every node.</longdesc>
+<shortdesc lang="en">User</shortdesc>
+<content type="string" default="root" />
+</parameter>
 <parameter name="logfile">
 <longdesc lang="en">File to which its output is appended. Unless this is set, muster keeps the latest output for 'muster logs'.</longdesc>
 <shortdesc lang="en">Log file</shortdesc>
@@ -158,6 +163,21 @@ open_output() {
     mark_output "$output"
 } 2>/dev/null
 
+# Replaces the shell with the program. Unlike su, setpriv keeps no process of its own between them.
+run_program() {
+    export MUSTER_PROGRAM="$pidfile"
+    set -- sh -c "exec $OCF_RESKEY_command"
+    if [ -n "$account" ]; then
+        IFS=: read -r USER _ uid gid _ HOME _ <<END
+$account
+END
+        export USER HOME LOGNAME="$USER"
+        [ "$uid" = "$(id -u)" ] || set -- setpriv --reuid "$uid" --regid "$gid" --init-groups "$@"
+    fi
+    # shellcheck disable=SC2086
+    exec $heeding setsid "$@"
+}
+
 process_start() {
     alive && listens && return $OCF_SUCCESS
     if ! alive; then
@@ -168,7 +188,7 @@ process_start() {
         # A shell has its background jobs ignore these signals. Older coreutils cannot undo that.
         heeding="env --default-signal=INT,QUIT"
         $heeding true 2>/dev/null || heeding=
-        MUSTER_PROGRAM=$pidfile $heeding setsid sh -c "exec $OCF_RESKEY_command" </dev/null >>"$output" 2>&1 &
+        run_program </dev/null >>"$output" 2>&1 &
         pid=$!
         if ! { echo "$pid $(started_at $pid)" >"$pidfile.new" && mv "$pidfile.new" "$pidfile"; }; then
             # No stop would find it, and the cluster would start a second one elsewhere.
@@ -254,6 +274,9 @@ process_validate() {
     [ -n "$OCF_RESKEY_command" ] || fail $OCF_ERR_CONFIGURED "the parameter command is missing"
     [ -z "$OCF_RESKEY_port" ] || is_number "$OCF_RESKEY_port" ||
         fail $OCF_ERR_CONFIGURED "port is not a number: $OCF_RESKEY_port"
+    account=
+    [ -z "$OCF_RESKEY_user" ] || account=$(getent passwd -- "$OCF_RESKEY_user") ||
+        fail $OCF_ERR_INSTALLED "no such user: $OCF_RESKEY_user"
     program=${OCF_RESKEY_command%% *}
     (cd "${OCF_RESKEY_directory:-/}" 2>/dev/null; command -v "$program" >/dev/null) ||
         fail $OCF_ERR_INSTALLED "no such program: $program"

@@ -306,6 +306,20 @@ describe("agents that set node attributes", () => {
 
 describe("process", () => {
   const name = "ocf:muster:process";
+
+  test.skipIf(process.getuid?.() !== 0)(
+    "the program runs as its user, and is stopped as usual",
+    async () => {
+      const logfile = join(root, "user.log");
+      const command = "sh -c 'echo $(id -un) $(id -Gn) $USER $HOME; exec sleep 600'";
+      const parameters = { command, user: "daemon", logfile };
+      expect(await codes(name, ["start", "monitor"], parameters)).toEqual([0, 0]);
+      while (!readFileSync(logfile, "utf8").includes("\n")) await Bun.sleep(50);
+      expect(readFileSync(logfile, "utf8")).toMatch(/^daemon daemon daemon \/(usr\/)?sbin\n$/);
+      expect(await codes(name, ["stop", "monitor"], parameters)).toEqual([0, 7]);
+      expect(await codes(name, ["start"], { command, user: "no-such-user" })).toEqual([5]);
+    },
+  );
   const pid = () =>
     Number(readFileSync(join(root, "run/resource-agents/process-r1.pid"), "utf8").split(" ")[0]);
 
