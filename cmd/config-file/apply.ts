@@ -246,6 +246,8 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
     report(plan, await applyPlan(env, planned, options, clock), request),
   );
   if (code === Exit.ok && !request.json) await noteDisabled(env, planned.prepared.draft.listed);
+  if (code === Exit.ok && request.waitS !== null)
+    await noteData(env, planned.prepared.draft.listed);
   if (code !== Exit.ok && request.waitS !== null && !request.json) errOut(await lastLinesOf(null));
   return code;
 }
@@ -261,6 +263,14 @@ async function noteDisabled(env: PcsEnvironment, listed: ReadonlySet<string>): P
     complain(
       `Note: These resources are disabled, and stay stopped until 'muster start': ${disabled.join(", ")}`,
     );
+}
+
+/** Only a service that runs shows where it keeps its data. */
+async function noteData(env: PcsEnvironment, listed: ReadonlySet<string>): Promise<void> {
+  if (env.cib.standIn === true) return;
+  const { dataFindings } = await import("../../internal/command-support/check/mod.ts");
+  for (const { text, effect, next } of await dataFindings(listed))
+    complain(printable(`Warning: ${text}. ${effect} ${next}`));
 }
 
 function report(

@@ -48,7 +48,8 @@ Run it as root on one of them. It examines all machines before it changes anythi
 overwrites a cluster, and finishes an interrupted run. For that reason it asks only at a terminal, and
 goes ahead in a script. See 'muster help install'.
 
-Without --disk or --fence, the nodes fence by watchdog, which needs three nodes or an arbitrator.`,
+Without --disk or --fence, the nodes fence by watchdog, which needs three nodes or an arbitrator.
+Two machines with none of these can run addresses and services without data: --stateless.`,
       options: OPTIONS,
       run: init,
     }),
@@ -56,6 +57,7 @@ Without --disk or --fence, the nodes fence by watchdog, which needs three nodes 
   examples: {
     "muster init node1 node2 node3": "three nodes that fence by watchdog",
     "muster init node1 node2 --arbitrator node3 --dry-run": "print the pcs commands for a pair",
+    "muster init node1 node2 --stateless": "two machines in place of keepalived",
   },
   exitCodes: {
     0: "the cluster runs",

@@ -38,6 +38,10 @@ export const OPTIONS = {
     type: "boolean",
     description: "let each watchdog RESET its machine once, this one too, and time that",
   },
+  stateless: {
+    type: "boolean",
+    description: "two nodes without fencing, only for addresses and services without data",
+  },
   "no-fencing": { type: "boolean", description: "for tests only: services can then run twice" },
   ...PASSWORD_OPTION,
   ...JOB_OPTIONS,
@@ -46,7 +50,7 @@ export const OPTIONS = {
 type Options = Given<typeof OPTIONS>;
 
 const PAIR_QUESTION = `A pair needs one of these to fence: the name of a third machine as arbitrator, the path of a
-shared disk, or a fence agent with its parameters: `;
+shared disk, or a fence agent with its parameters. If no service will have data, type 'stateless': `;
 
 export function readWishes(given: Options, ask: (prompt: string) => string | null): Wishes {
   const options = { ...given };
@@ -58,6 +62,7 @@ export function readWishes(given: Options, ask: (prompt: string) => string | nul
     const answer = ask(PAIR_QUESTION)?.trim() ?? "";
     if (answer.startsWith("/")) options.disk = [answer];
     else if (answer.startsWith("fence_")) options.fence = [answer];
+    else if (answer === "stateless") options.stateless = true;
     else options.arbitrator = answer;
   }
   // One arbitrator can serve several clusters only if their names differ.
@@ -80,9 +85,10 @@ export function readWishes(given: Options, ask: (prompt: string) => string | nul
   return { name, nodes, arbitrator: third, fencing: fencingOf(options), watchdog, provesWatchdogs };
 }
 
-function fencingOf({ disk, fence, "no-fencing": none }: Options): Fencing {
-  if ([disk, fence, none].filter(Boolean).length > 1)
-    throw new UsageError("choose one of --disk, --fence and --no-fencing");
+function fencingOf({ disk, fence, stateless, "no-fencing": none }: Options): Fencing {
+  if ([disk, fence, stateless, none].filter(Boolean).length > 1)
+    throw new UsageError("choose one of --disk, --fence, --stateless and --no-fencing");
+  if (stateless) return { kind: "stateless" };
   if (fence) return { kind: "devices", devices: fence.map(deviceOf) };
   if (!disk) return { kind: none ? "none" : "watchdog" };
   const problem = disk.every((path) => path.startsWith("/"))

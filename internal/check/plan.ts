@@ -10,6 +10,7 @@ import {
   type WorkingSet,
 } from "../scheduler/mod.ts";
 import { needsAdvice } from "./checks/settings.ts";
+import { type DataWatch, dataWatchesOf } from "./data.ts";
 import { type Need, needsOf } from "./needs.ts";
 import { type ServiceFiles, serviceFilesOf } from "./service-files.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service, servicesOf } from "./services.ts";
@@ -46,6 +47,7 @@ export interface NodePlan {
   alerts: string[];
   needs: Need[];
   serviceFiles: ServiceFiles[];
+  data: DataWatch[];
   services: Service[];
 }
 
@@ -80,6 +82,7 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     devices: node === undefined || node.isRemote ? [] : deviceQuestions(working, node),
     needs: needsOf(all),
     serviceFiles: serviceFilesOf(own, all),
+    data: node === undefined ? [] : dataWatchesOf(working, all, node),
     services: own,
     alerts: node?.isRemote ? [] : alerts.flatMap((alert) => alert.get("path") ?? []),
   };

@@ -35,6 +35,8 @@ const Unit = z.object({
   starters: z.array(Starter).optional(),
   /** Its `KillMode` is `process` or `none`. */
   sparesProcesses: z.boolean().optional(),
+  /** The file from which a generator has made it. */
+  source: z.string().optional(),
 });
 export type Unit = z.infer<typeof Unit>;
 
@@ -98,6 +100,8 @@ export const NodeReport = z.object({
   needs: z.record(z.string(), z.string().nullable()).optional(),
   /** Digests of the configuration files that exist, by resource and path. Null for one that cannot be read. */
   serviceFiles: z.record(z.string(), z.record(z.string(), z.string().nullable())).optional(),
+  /** By resource: the folders on the node's own disks in which it keeps data. */
+  localData: z.record(z.string(), texts).optional(),
   /** The files by which the node itself would set up a resource at boot. */
   rivals: z.array(z.object({ resource: z.string(), file: z.string() })).optional(),
   devices: z.array(DeviceAnswer),

@@ -1,5 +1,6 @@
 /** The configured resources as the checks see them: one entry for all instances of a clone. */
 import { addScores } from "../base/mod.ts";
+import { isStorageType } from "../cib/mod.ts";
 import { agentName, isDisabled } from "../crm-output/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
@@ -82,7 +83,5 @@ export function isAddress({ type }: Resource): boolean {
 
 /** Whether it makes files or devices appear that other resources look for. */
 export function isStorage({ type }: Resource): boolean {
-  return /^(Filesystem|LVM(-activate)?|drbd|Raid1|mdraid|iscsi|ZFS|crypt|rbd|gcp-pd-move|openstack-cinder-volume|symlink|.*\.mount)$/.test(
-    type,
-  );
+  return isStorageType(type) || type === "symlink";
 }

@@ -16,6 +16,7 @@ import { RECOVERY_CHECKS } from "./checks/recoveries.ts";
 import { SETTING_CHECKS } from "./checks/settings.ts";
 import { WATCHDOG_CHECKS } from "./checks/watchdogs.ts";
 import type { Cluster } from "./cluster.ts";
+import { DATA_CHECKS } from "./data.ts";
 import { Simulator, type SingleFailure, singleFailures } from "./failures.ts";
 import { runChecks } from "./run.ts";
 import { STORAGE_CHECKS } from "./storage-settings.ts";
@@ -27,6 +28,7 @@ const OF_CLUSTER = {
   Fencing: [...FENCING_CHECKS, ...WATCHDOG_CHECKS],
   Nodes: NODE_CHECKS,
   "What resources need on the nodes": NEED_CHECKS,
+  Data: DATA_CHECKS,
   Constraints: [...CONSTRAINT_CHECKS, ...DEPENDENCY_CHECKS],
   Parameters: PARAMETER_CHECKS,
   Settings: SETTING_CHECKS,

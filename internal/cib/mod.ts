@@ -15,6 +15,7 @@ export * from "./bundle-parts.ts";
 export { ChangeBudget } from "./change-budget.ts";
 export { claimOf } from "./claims.ts";
 export { sameElement } from "./compare.ts";
+export { isDatabaseType, isStorageType, primitivesWithData } from "./data.ts";
 export * from "./dates/mod.ts";
 export { type DiffOptions, diffCib, loosenVersion } from "./diff.ts";
 export { cibDigest, diskDigest, spelledDiskDigest } from "./digest.ts";
@@ -26,6 +27,13 @@ export * from "./health-settings.ts";
 export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { familyOf, holdersOf, inherited, namesOf, usualParameters } from "./inheritance.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
+export {
+  isJobAttribute,
+  type JobReport,
+  jobAttribute,
+  parseJobReport,
+  printJobReport,
+} from "./job-reports.ts";
 export { JOB_RECORD, type Job, jobRecordsIn, jobsIn, otherJob, ownerOf } from "./jobs.ts";
 export { LEASE_MS, leaseEndMs, leaseUntil } from "./lease.ts";
 export { longParameters, mayHoldTooLong, refuseLongParameters } from "./long-parameters.ts";

@@ -174,6 +174,11 @@ export function unitName(type: string): string {
   return known.test(type) ? type.replace(/@(?=\.[a-z]+$)/, "@pacemaker") : `${type}.service`;
 }
 
+/** Whether a unit only starts another one, its job, at certain times or events. */
+export function isTrigger(unit: string): boolean {
+  return /\.(timer|socket|path)$/.test(unit);
+}
+
 function unitOperation({
   action,
   seeksLeftovers,

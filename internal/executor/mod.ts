@@ -19,6 +19,7 @@ export {
   changesState,
   isAddedByCluster,
   isConnection,
+  isTrigger,
   keepsItsTime,
   unitName,
 } from "./job.ts";

@@ -2,6 +2,7 @@
  * What goes into and comes out of the executor. Points in time are the wall clock's; durations are
  * never taken from it but from timers and from the run time that the host measured.
  */
+import type { JobReport } from "../cib/mod.ts";
 import type { SpawnResult } from "../ports/mod.ts";
 
 /** `ocf:heartbeat:IPaddr2`: class ocf, provider heartbeat, type IPaddr2. */
@@ -113,10 +114,10 @@ export interface ServiceStep {
 }
 
 /** What systemd has reported of a unit. An orderly stop is not reported. */
-export interface UnitNews {
-  type: "unit-crashed" | "unit-started";
-  unit: string;
-}
+export type UnitNews =
+  | { type: "unit-crashed" | "unit-started"; unit: string }
+  /** The job of a timer, a socket or a path unit; null once the cluster has stopped that unit. */
+  | { type: "unit-job"; unit: string; job: JobReport | null };
 
 /** What the machine has noticed between two monitors. */
 export type ServiceNews =

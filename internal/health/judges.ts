@@ -34,6 +34,8 @@ export interface Judgement {
 export class NetworkJudge {
   readonly #comparison: Comparison;
   #report: Report = { state: "doubtful" };
+  /** When the network last came back, in seconds since 1970. */
+  #since: number | undefined;
 
   constructor(self: string) {
     this.#comparison = new Comparison(self, 0);
@@ -44,8 +46,10 @@ export class NetworkJudge {
     return this.#comparison.peers.flatMap(({ address }) => address ?? []).sort();
   }
 
-  sampled(report: Report): void {
-    this.#report = report;
+  sampled(report: Report, now: Instant): void {
+    if (this.#report.state === "failing" && report.state !== "failing")
+      this.#since = Math.round(now.wallMs / 1000);
+    this.#report = { ...report, since: this.#since };
   }
 
   judge({ now, reports }: Circumstances): Judgement {

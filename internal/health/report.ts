@@ -19,6 +19,7 @@ export const SPARED = ["alive", "forbidden", "unproven", "all-fail", "followed"]
 /** What will become of a service that fails its check. The times are in seconds since 1970. */
 export interface Outlook {
   spared?: (typeof SPARED)[number] | undefined;
+  /** In the report on a network: when that last came back. */
   since?: number | undefined;
   restartAt?: number | undefined;
 }

@@ -46,7 +46,8 @@ export function missedForMs(
  */
 export type Watch =
   | ({ kind: "service"; resource: string; addresses: string[] } & HealthCheck)
-  | ({ kind: "network"; peers: string[] } & FollowedAddress);
+  /** Whenever `announcements` grows, the node tells its neighbours again that it has the address. */
+  | ({ kind: "network"; peers: string[]; announcements?: number } & FollowedAddress);
 
 /** The result of one attempt. It has passed if it has no `miss`, or only `not-on-address`. */
 export type Sample = Pick<Report, "miss" | "address">;

@@ -11,6 +11,11 @@ import type { Machines, Wishes } from "./types.ts";
 /** Twice SBD's default, because hypervisors pause their guests for snapshots and migrations. */
 const SHORTEST_WATCHDOG_S = 10;
 const START_LIMIT_S = 300;
+/**
+ * A silent node is lost after 2.2 s, which is safe where no node is reset for a pause. A node that boots while the
+ * other is off does not wait for it.
+ */
+const STATELESS_RING = ["totem", "token=1000", "quorum", "wait_for_all=0"];
 
 export interface Step {
   /** What follows `pcs`. */
@@ -47,11 +52,11 @@ export function startOf(wishes: Wishes, stage: Stage, measuredMs = 0): Step[] {
   ];
 }
 
-/** As it is shown, without passwords. */
+/** As it is shown, without passwords. The ring's `token` is none. */
 export function stepLine({ words, on }: Step): string {
   const shown = words.map((word) =>
     word.replace(/^([^=]+)=.*/s, (whole, name: string) =>
-      isPasswordName(name) ? `${name}=${MASK}` : whole,
+      isPasswordName(name) && words[0] !== "cluster" ? `${name}=${MASK}` : whole,
     ),
   );
   return `pcs ${shellWords(shown)}${on === undefined ? "" : `    # on ${on}`}`;
@@ -75,7 +80,13 @@ function setupSteps({ name, nodes, arbitrator, fencing }: Wishes, stage: Stage):
   const host = arbitrator ? [arbitrator.addresses[0] ?? arbitrator.name] : [];
   return [
     pcs("host auth", ...listed(nodes, 1), ...host, "-u", "hacluster"),
-    pcs("cluster setup", name, ...listed(nodes), ...(stage === "prepared" ? ["--force"] : [])),
+    pcs(
+      "cluster setup",
+      name,
+      ...listed(nodes),
+      ...(fencing.kind === "stateless" ? STATELESS_RING : []),
+      ...(stage === "prepared" ? ["--force"] : []),
+    ),
     ...(arbitrator ? arbitratorSteps(arbitrator, nodes.length, fencing.kind === "watchdog") : []),
   ];
 }
@@ -130,6 +141,12 @@ function fencingSteps(wishes: Wishes, measuredMs: number): Step[] {
   switch (fencing.kind) {
     case "none":
       return [pcs("property set stonith-enabled=false")];
+    case "stateless":
+      return [
+        pcs("property set stonith-enabled=false stateless=true"),
+        // After a split, the nodes' checks of the network tell which of them has served the clients.
+        pcs("resource defaults update follow-network=true"),
+      ];
     case "watchdog":
       return [
         pcs(
@@ -153,6 +170,11 @@ function fencingSteps(wishes: Wishes, measuredMs: number): Step[] {
 export function fencingNotes(wishes: Wishes, machines: Machines): string[] {
   const { kind } = wishes.fencing;
   if (kind === "devices") return [];
+  if (kind === "stateless")
+    return [
+      "This pair has no fencing. If the nodes cannot reach each other, BOTH hold each address and run each service, as with keepalived. " +
+        "That would damage data, so 'muster apply' refuses a service that has any.",
+    ];
   if (kind === "none")
     return [
       "Fencing is OFF, as you asked. A service can then run twice and damage its data. Use this only for tests.",

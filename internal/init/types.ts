@@ -5,7 +5,8 @@ import { WatchdogProof } from "../sbd/mod.ts";
 export const PORTS = { pcsd: 2224, arbitrator: 5403, ring: 5405 } as const;
 
 export type Fencing =
-  | { kind: "watchdog" | "none" }
+  /** `stateless`: a pair that has no fencing by choice, and so runs nothing with data. */
+  | { kind: "watchdog" | "stateless" | "none" }
   | { kind: "disks"; disks: string[] }
   /** Each device is an agent's name, followed by its parameters. */
   | { kind: "devices"; devices: string[][] };

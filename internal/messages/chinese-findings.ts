@@ -85,6 +85,14 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "daemon-outdated.effect": "已安装版本中的修正尚未在该节点生效。",
   "daemon-outdated.next": "请逐个节点重启这些守护进程（'muster help upgrade'）。",
   "daemon-outdated.text": "{node} 已安装 muster {version}，但仍在运行版本 {running}",
+  "data-stays-behind.effect":
+    "迁移或故障转移后，客户端看到的是另一份数据或没有数据，并会写入第二个副本。",
+  "data-stays-behind.next":
+    "请把数据放到 NFS、共享磁盘或 DRBD 上；见 'muster help own-application'。如果该服务不需要这些数据，请确认：'muster check --acknowledge data-stays-behind:{id} --reason TEXT'",
+  "data-stays-behind.text": "{id} 把数据保存在 {nodes} 的 {folders} 中，其他节点无法读取",
+  "data-without-fencing.effect": "脑裂后两个节点都会写入，数据会丢失或损坏。",
+  "data-without-fencing.next": "请删除这些资源，或添加隔离；见 'muster help two-nodes'。",
+  "data-without-fencing.text": "集群是无状态的且没有隔离，但 {ids} 可能有数据",
   "demote-stops-clone.effect": "一次降级失败也会停止健康的实例。",
   "demote-stops-clone.next": "请将降级操作的 on-fail 设为 stop 以外的值。",
   "demote-stops-clone.text": "{id} 的降级操作设置了 on-fail=stop",
@@ -105,6 +113,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "drbd-old-handler.text": "{id} 的 fence-peer 处理程序无法读取节点状态",
   "enabled-at-boot.effect": "重启后该服务也会在那里运行，直到集群停止其中一个或两个副本。",
   "enabled-at-boot.next": "请只让集群启动它。在这些节点上分别运行：",
+  "enabled-at-boot.quadlet":
+    "请只让集群启动它。在这些节点上分别删除 {source} 中的 [Install] 一节，然后运行：",
   "enabled-at-boot.text": "{unit} 在 {nodes} 上开机自启，但集群以 {resources} 的名义运行它",
   "failed-before.next": "请排除故障，然后清理。",
   "failed-before.text": "{subject} 曾发生故障",
@@ -172,6 +182,10 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "instances-stopped.text": "{subject} 的部分实例已停止",
   "invalid.next": "请运行 crm_verify -LV 查看原因。",
   "invalid.text": "{subject} 的配置无效，已被忽略",
+  "job-failed.next":
+    "原因见其输出。任务下次成功后，或在其节点上运行 'systemctl reset-failed' 后，此项即消失。",
+  "job-failed.text": "{subject} 的上一次任务失败",
+  "job-failed.where": "{node} 上的 {unit}",
   "joining.next": "如果持续如此，请检查该节点上的 pacemaker 是否在运行。服务可能正在等待它。",
   "joining.text": "{subject} 正在加入",
   "key-differs.effect": "节点下次重启后无法重新加入集群，或无法连接远程节点。",

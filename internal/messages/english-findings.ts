@@ -105,6 +105,16 @@ export const ENGLISH_FINDINGS = {
   "daemon-outdated.effect": "The corrections of the installed version are not in force there.",
   "daemon-outdated.next": "Restart these daemons, one node at a time ('muster help upgrade').",
   "daemon-outdated.text": "{node} has muster {version} installed, but still runs version {running}",
+  "data-stays-behind.effect":
+    "After a move or a failover, clients find other data or none, and write into a second copy.",
+  "data-stays-behind.next":
+    "Put the data on NFS, a shared disk or DRBD; see 'muster help own-application'. If the service can do without them, say so: muster check --acknowledge data-stays-behind:{id} --reason TEXT",
+  "data-stays-behind.text": "{id} keeps data in {folders} on {nodes}, which no other node can read",
+  "data-without-fencing.effect": "After a split, both nodes write, and data are lost or damaged.",
+  "data-without-fencing.next":
+    "Delete these resources, or add fencing; see 'muster help two-nodes'.",
+  "data-without-fencing.text":
+    "The cluster is stateless and has no fencing, but {ids} can have data",
   "demote-stops-clone.effect": "One failed demotion stops the healthy instances too.",
   "demote-stops-clone.next": "Set on-fail of the demote operation to a value other than stop.",
   "demote-stops-clone.text": "{id} has on-fail=stop for its demotion",
@@ -128,6 +138,8 @@ export const ENGLISH_FINDINGS = {
   "enabled-at-boot.effect":
     "After a reboot the service runs there too, until the cluster stops one or both copies.",
   "enabled-at-boot.next": "Leave the starting to the cluster. On each of these nodes, run:",
+  "enabled-at-boot.quadlet":
+    "Leave the starting to the cluster. On each of these nodes, delete the section [Install] from {source}, and run:",
   "enabled-at-boot.text":
     "{unit} starts at boot on {nodes}, but the cluster runs it as {resources}",
   "failed-before.next": "Repair the cause, then clean up.",
@@ -218,6 +230,10 @@ export const ENGLISH_FINDINGS = {
   "instances-stopped.text": "Some instances of {subject} are stopped",
   "invalid.next": "Run crm_verify -LV to see why.",
   "invalid.text": "{subject} is ignored, because its configuration is invalid",
+  "job-failed.next":
+    "Its output tells why. This finding ends when the job next succeeds, or with 'systemctl reset-failed' on its node.",
+  "job-failed.text": "The last job of {subject} has failed",
+  "job-failed.where": "{unit} on {node}",
   "joining.next": "If this lasts, see whether pacemaker runs there. Services may wait for it.",
   "joining.text": "{subject} is joining",
   "key-differs.effect":

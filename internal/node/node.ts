@@ -141,6 +141,7 @@ export class Node {
         return this.#onRunDone(event.run, event.outcome);
       case "unit-crashed":
       case "unit-started":
+      case "unit-job":
       case "service-changed":
       case "address-added":
         return this.#parts.executor.noticed(event);

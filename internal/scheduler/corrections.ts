@@ -20,6 +20,11 @@ export const CORRECTIONS = {
     "It notices the copy only at a refresh or with a monitor for the stopped role, and then restarts the first copy too.",
     "simulated/operations/stray-copies",
   ],
+  servingCopyGoesOn: [
+    "With the property `stateless`, a service that runs twice after a split goes on where it has served the clients, and only the other copy is stopped.",
+    "It ignores the property, stops both copies, and starts one again.",
+    "simulated/membership/stateless",
+  ],
   avoidedNodes: [
     "With `health-check`, `follow-check`, `follow-network` or `move-after-failures`, a resource leaves a bad node only if every service still has a node afterwards.",
     "It ignores these meta attributes.",

@@ -50,6 +50,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     failures: failuresOf(working),
     fencing: {
       enabled: working.config.fencingEnabled,
+      ...(working.config.stateless && { stateless: true }),
       watchdog: working.config.haveWatchdog,
       ...(working.nodes.some((node) => livesOnDisks(working.cib, node, working.now)) && {
         livesOnDisks: true,

@@ -139,7 +139,7 @@ function ofVotes({ ring, nodes, seenFrom }: Facts): Finding[] {
 }
 
 function ofFencing({ fencing, resources }: Facts): Finding[] {
-  if (!fencing.enabled) return [finding("fencing-off")];
+  if (!fencing.enabled) return fencing.stateless ? [] : [finding("fencing-off")];
   const bare = fencing.targets.filter(({ fenceable }) => fenceable === "no");
   const hasDevice = resources.some(({ agent }) => agent.startsWith("stonith:"));
   if (!hasDevice && bare.length === fencing.targets.length) return [finding("no-device")];

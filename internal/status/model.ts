@@ -138,6 +138,19 @@ export const ResourceState = z
       })
       .optional()
       .describe("While it is out of service: an operation under way that has to end first"),
+    jobs: z
+      .array(
+        z.object({
+          node: z.string(),
+          unit: z.string(),
+          isRunning: z.boolean(),
+          hasFailed: z.boolean().describe("Its last run that has ended"),
+        }),
+      )
+      .optional()
+      .describe(
+        "Of a timer, a socket or a path unit: the unit that it starts, on each of its nodes",
+      ),
     dueOn: names
       .optional()
       .describe(
@@ -223,6 +236,7 @@ export type Operation = z.infer<typeof Operation>;
 export const Fencing = z
   .object({
     enabled: z.boolean(),
+    stateless: z.boolean().optional().describe("It is off by choice, and nothing may have data"),
     watchdog: z.boolean().optional().describe("The property have-watchdog"),
     livesOnDisks: z
       .boolean()

@@ -1,4 +1,4 @@
-import { md5 } from "../base/mod.ts";
+import { md5, shell } from "../base/mod.ts";
 import { holdUpMessage } from "../forecast/mod.ts";
 import { clauses, nameList, say } from "../messages/mod.ts";
 import { failsItsChecks, ofChecks } from "./check-findings.ts";
@@ -71,6 +71,12 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
       ...(blamed && !isDue && { causes: causesOf(facts, id) }),
       ...(kind === "failed-before" &&
         resource.oldFailures === "repaired" && { severity: "notice" }),
+    };
+  const job = resource.jobs?.find(({ hasFailed }) => hasFailed);
+  if (job !== undefined)
+    yield {
+      ...finding("job-failed", id, [], say("job-failed.where", { unit: job.unit, node: job.node })),
+      fix: shell`muster logs ${id}`,
     };
   if (resource.unwatched && resource.managed && instances.length > 0) {
     // pcs has no `manage` for a fence device.

@@ -1,5 +1,7 @@
 import { addScores, isTrue, withoutInstance } from "../base/mod.ts";
+import { jobAttribute, parseJobReport } from "../cib/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled } from "../crm-output/mod.ts";
+import { unitName } from "../executor/mod.ts";
 import { checkReportsOf, pairsOf, replicasOf } from "../forecast/mod.ts";
 import {
   configuredOps,
@@ -138,9 +140,20 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     replicas: promotable ? replicasOf(working, copies) : undefined,
     ...(checks.length > 0 && { checks }),
     ...addressStateOf(first),
+    ...jobsOf(copies),
     failCounts: failCounts(working, counted),
     ...ageOfFailures(working, counted),
   };
+}
+
+function jobsOf(copies: Resource[]): Pick<ResourceState, "jobs"> {
+  const jobs = copies.flatMap(({ type, activeOn }) =>
+    activeOn.flatMap((node) => {
+      const report = node.attribute(jobAttribute(unitName(type)));
+      return report ? { node: node.name, ...parseJobReport(report) } : [];
+    }),
+  );
+  return jobs.length > 0 ? { jobs } : {};
 }
 
 function monitorsOf(primitive: Resource): ReturnType<typeof configuredOps> {

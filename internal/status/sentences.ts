@@ -67,6 +67,7 @@ export const FINDINGS = {
   unwatched: ["warning", "computed", "resource", "unnoticed"],
   "role-unwatched": ["warning", "computed", "resource", "unnoticed"],
   "failed-before": ["warning", "observed", "resource"],
+  "job-failed": ["warning", "observed", "resource"],
   "idle-replica": ["warning", "observed", "resource"],
   joining: ["warning", "observed", "node"],
   "resource-maintenance": ["warning", "observed", "resource"],

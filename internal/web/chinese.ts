@@ -117,6 +117,9 @@ export const CHINESE = {
   "No resources": "没有资源",
   Previous: "上一页",
   Next: "下一页",
+  "{0} is running": "{0} 正在运行",
+  "{0} has failed": "{0} 已失败",
+  "{0} is idle": "{0} 空闲",
   "failures: {0}": "故障：{0} 次",
 
   // Heads of tables

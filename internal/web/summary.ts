@@ -110,3 +110,14 @@ export function idleState({ instances, disabled }: ResourceState): State | null 
   if (instances.length > 0) return null;
   return disabled ? "disabled" : "stopped";
 }
+
+/** `{0}` stands for the job's unit. */
+export function jobPhrase({
+  isRunning,
+  hasFailed,
+}: NonNullable<ResourceState["jobs"]>[number]):
+  | "{0} is running"
+  | "{0} has failed"
+  | "{0} is idle" {
+  return isRunning ? "{0} is running" : hasFailed ? "{0} has failed" : "{0} is idle";
+}

@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
 import { printable } from "../base/mod.ts";
-import type { Finding, Overview, ResourceState } from "../status/mod.ts";
+import { type Finding, fillIn, type Overview, type ResourceState } from "../status/mod.ts";
 import { downtimeText, stamp } from "../timeline/mod.ts";
 import { commandLine } from "./command-line.ts";
 import {
@@ -9,6 +9,7 @@ import {
   headline,
   idleState,
   inOrder,
+  jobPhrase,
   machines,
   type State,
   TONES,
@@ -109,6 +110,10 @@ function stateCell(state: State | null | undefined, node?: string): Cell {
   return state ? { text: node ? `${node} ${state}  ` : state, tone: TONES[state] } : { text: "" };
 }
 
+function jobCell({ jobs: [job] = [] }: ResourceState): Cell | undefined {
+  return job && { text: fillIn(jobPhrase(job), job.unit), tone: "notice" };
+}
+
 /** A column for each node; a list where the screen is too narrow for that. */
 function placement(overview: Overview, resources: ResourceState[], columns: number): Cell[][] {
   const nodes = machines(overview);
@@ -120,7 +125,7 @@ function placement(overview: Overview, resources: ResourceState[], columns: numb
       ...nodes.map(({ name }) =>
         stateCell(each.instances.find(({ node }) => node === name)?.state),
       ),
-      stateCell(idleState(each)),
+      jobCell(each) ?? stateCell(idleState(each)),
     ]),
   ];
   const widths = table[0]!.map(
@@ -135,5 +140,6 @@ function placement(overview: Overview, resources: ResourceState[], columns: numb
     { text: each.id.padEnd(widths[0]!) },
     stateCell(idleState(each)),
     ...each.instances.map(({ node, state }) => stateCell(state, node)),
+    jobCell(each) ?? { text: "" },
   ]);
 }

@@ -45,6 +45,7 @@ const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["ki
   [noOtherPlace, ["drain", "stop"]],
   [lastReplica, ["drain", "stop", "fence"]],
   [noHealthyPlace, ["move", "drain", "stop", "fence"]],
+  [dataStaysBehind, ["move", "drain", "fence"]],
   [foundByCheck, ["move", "drain", "stop", "fence", "return"]],
 ];
 
@@ -157,6 +158,22 @@ function targetsOf({ facts, kind, node }: Question): string[] {
 
 function lastReplica(question: Question): Message | null {
   return whyLastReplica(question, question.node, question.absence().after, question.expendable);
+}
+
+/** Clients would write into a second copy of the data. It makes no difference that a service may be down, since it moves if it can. */
+function dataStaysBehind({ facts, checked, kind, node, resources }: Question): Message | null {
+  const leaving = facts.resources
+    .filter(({ id, cloned, instances }) =>
+      kind === "move"
+        ? resources.includes(id)
+        : !cloned && instances.some((each) => each.node === node),
+    )
+    .map(({ id }) => id);
+  const found = judge(facts, checked).findings.find(
+    (each) =>
+      each.kind === "data-stays-behind" && each.resources.some((id) => leaving.includes(id)),
+  );
+  return found === undefined ? null : messageOf(found);
 }
 
 /**

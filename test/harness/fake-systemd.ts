@@ -92,7 +92,7 @@ export class FakeSystemd {
   #property(path: string, body: Buffer): Buffer {
     const unit = path.replace("/unit/", "");
     if (body.includes("\0Before\0")) return strings(this.before[unit] ?? []);
-    const relation = /\0(ConsistsOf|BoundBy|TriggeredBy|Wants|Requires)\0/.exec(
+    const relation = /\0(ConsistsOf|BoundBy|TriggeredBy|Triggers|Wants|Requires)\0/.exec(
       body.toString("latin1"),
     )?.[1];
     if (relation !== undefined) return strings(this.parts[`${unit} ${relation}`] ?? []);

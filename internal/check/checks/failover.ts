@@ -80,8 +80,9 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     severity: "critical",
     trait: "one-failure",
     limit: 1,
-    *find({ failure: { subject, twice } }) {
-      if (twice.length === 0) return;
+    *find({ cluster, failure: { subject, twice } }) {
+      // A stateless cluster has accepted that, and another check looks for its data.
+      if (twice.length === 0 || cluster.working.config.stateless) return;
       yield {
         subject,
         nodes: [subject],

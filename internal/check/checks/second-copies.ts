@@ -8,6 +8,8 @@ import { allPrimariesOf, type Service } from "../services.ts";
 import type { Check, Found } from "../types.ts";
 import { isRunAsUnit, unitsOf } from "../units.ts";
 
+const QUADLET = /\.(container|pod|kube)$/;
+
 /** A unit on one node, and a resource that runs the same program. */
 interface Use extends Unit {
   unit: string;
@@ -24,8 +26,12 @@ export const SECOND_COPY_CHECKS: readonly Check<Cluster>[] = [
     *find(cluster) {
       for (const uses of byUnit(usesOf(cluster).filter(startsAtBoot))) {
         const { found, values } = about(uses);
-        const fix = shell`systemctl disable ${values.unit}`;
-        yield { ...found, text: say("enabled-at-boot.text", values), fix };
+        const { unit, source = "" } = uses[0]!;
+        // systemctl cannot disable a Quadlet.
+        const remedy = QUADLET.test(source)
+          ? { next: say("enabled-at-boot.quadlet", { source }), fix: "systemctl daemon-reload" }
+          : { fix: shell`systemctl disable ${unit}` };
+        yield { ...found, text: say("enabled-at-boot.text", values), ...remedy };
       }
     },
   },

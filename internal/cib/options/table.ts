@@ -148,6 +148,15 @@ export const CLUSTER_OPTIONS = [
     long: "If false, lost nodes are assumed to run nothing; data can be lost if they still do.",
   },
   {
+    name: "stateless",
+    ...no,
+    own: true,
+    short: "Fencing is off by choice, and the cluster runs nothing that has data",
+    long:
+      "It has an effect only while stonith-enabled is false. If a service runs twice after a split, the copy " +
+      "that has served the clients goes on, and only the other one is stopped. Pacemaker lacks this option.",
+  },
+  {
     name: "stonith-action",
     newName: "fencing-action",
     oldName: "stonith_action",

@@ -7,6 +7,8 @@ import {
   checkCluster,
   checkFailures,
   clusterOf,
+  DATA_CHECKS,
+  dataWatchesOf,
   dependentServices,
   NO_MACHINE,
   runChecks,
@@ -17,8 +19,16 @@ import {
   withTriedAdvice,
 } from "../../check/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
+import { rootPrefix } from "../../host/os/mod.ts";
 import { runOnCopy } from "../../pcs/mod.ts";
-import { brokenLinks, type Finding, finding, isOfCheck, judge } from "../../status/mod.ts";
+import {
+  acknowledgementOf,
+  brokenLinks,
+  type Finding,
+  finding,
+  isOfCheck,
+  judge,
+} from "../../status/mod.ts";
 import type { Site } from "../../work/mod.ts";
 import {
   faultsAge,
@@ -119,6 +129,19 @@ function limitMemory(): void {
 export async function findingsOfFiles(): Promise<Finding[]> {
   const source = await liveSource();
   return source.ok ? checkCluster(clusterOf(source.value)) : [];
+}
+
+/** The findings about the data of these primitives that are not acknowledged. The nodes are asked only if one could have any. */
+export async function dataFindings(ids: ReadonlySet<string>): Promise<Finding[]> {
+  const source = mayCheck() && rootPrefix() === "" ? await liveSource() : null;
+  if (!source?.ok) return [];
+  const cluster = clusterOf(source.value);
+  const watches = dataWatchesOf(cluster.working, cluster.services);
+  if (!watches.some(({ resource }) => ids.has(resource))) return [];
+  const survey = await surveyOf(source.value, cluster, TIMEOUT_MS.base, true);
+  return runChecks(DATA_CHECKS, withSurvey(cluster, survey)).filter(
+    (each) => ids.has(each.subject) && acknowledgementOf(each, cluster.state) === null,
+  );
 }
 
 /** The running cluster, for planned work. */

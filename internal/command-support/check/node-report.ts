@@ -30,6 +30,7 @@ import { now, PATIENT } from "../cluster/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
 import { advisedBy, agentStates } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
+import { localData } from "./data.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { GoodAnswers } from "./good-answers.ts";
 import { lookUpNeeds } from "./needs.ts";
@@ -67,6 +68,7 @@ export async function nodeReport(
     return running === null ? null : runChecks(BROKER_CHECKS, { ...files, running });
   });
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
+  const data = localData(plan.data, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),
@@ -104,6 +106,7 @@ export async function nodeReport(
     advised: (await advised) ?? undefined,
     needs: await needs,
     serviceFiles: await serviceFiles,
+    localData: await data,
     rivals: bootRivals(plan.services, filesBelow(BOOT_PATHS)),
     volumes,
     devices,

@@ -40,7 +40,8 @@ export async function digestServiceFiles(
 
 async function unitSettings(units: string[], timeoutMs: number): Promise<string | null> {
   if (units.length === 0 || rootPrefix() !== "") return "";
-  const properties = "--property=FragmentPath,DropInPaths,Environment,EnvironmentFiles,ExecStart";
+  const properties =
+    "--property=FragmentPath,SourcePath,DropInPaths,Environment,EnvironmentFiles,ExecStart";
   return installed(["systemctl", "show", properties, "--", ...units], timeoutMs);
 }
 

@@ -8,6 +8,7 @@ import { installed } from "./source.ts";
 const STARTS = ["Wants", "Requires", "BindsTo", "Upholds", "Triggers"];
 const PROPERTIES = [
   "Id,LoadState,UnitFileState,FragmentPath,DropInPaths,After,KillMode",
+  "ControlGroup,StateDirectory,ConsistsOf,SourcePath",
   ...STARTS,
 ];
 
@@ -24,6 +25,15 @@ export interface ShownUnit {
   sparesProcesses: boolean;
   files: string[];
   starts: { unit: string; by: string }[];
+  /** What a timer, a socket or a path unit starts. */
+  jobs: string[];
+  /** The units that have `PartOf=` on it. */
+  parts: string[];
+  /** Empty while it has no process. */
+  cgroup: string;
+  stateFolders: string[];
+  /** The file from which a generator has made it, such as a Quadlet's. */
+  source: string | undefined;
 }
 
 type Show = (names: readonly string[]) => Promise<Map<string, ShownUnit>>;
@@ -53,6 +63,11 @@ export function parseUnit(block: string): ShownUnit {
       (path) => !path.startsWith("/run/"),
     ),
     starts: STARTS.flatMap((by) => words(by).map((unit) => ({ unit, by }))),
+    jobs: words("Triggers"),
+    parts: words("ConsistsOf"),
+    cgroup: words("ControlGroup").join(),
+    stateFolders: words("StateDirectory").map((name) => `/var/lib/${name.split(":")[0]}`),
+    source: words("SourcePath")[0],
   };
 }
 
@@ -74,12 +89,13 @@ export async function unitStates(
   const ids = watched.map(([, { id }]) => id);
   const starters = await within(timeoutMs, startersOf(ids, resourceUnits, show));
   return Object.fromEntries(
-    existing.map(([name, { id, enabled, after, sparesProcesses }]) => [
+    existing.map(([name, { id, enabled, after, sparesProcesses, source }]) => [
       name,
       {
         enabled,
         after,
         ...(sparesProcesses && { sparesProcesses }),
+        ...(source && { source }),
         ...(id !== name && { aliasOf: id }),
         starters: starters?.get(id) ?? [],
       },

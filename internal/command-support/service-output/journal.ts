@@ -1,4 +1,4 @@
-/** The lines of a systemd unit, and systemd's lines about it. */
+/** The lines of systemd units, and systemd's lines about them. */
 import { z } from "zod";
 import { Limits } from "../../base/mod.ts";
 import type { PrintedLine } from "../../status/mod.ts";
@@ -26,7 +26,7 @@ const Entry = z.object({
 
 /** Throws if the journal cannot be read. */
 export async function journalLines(
-  unit: string,
+  units: readonly string[],
   fromMs: number,
   toMs: number,
   count: number,
@@ -35,7 +35,7 @@ export async function journalLines(
     const child = Bun.spawn(
       [
         "journalctl",
-        `--unit=${unit}`,
+        ...units.map((unit) => `--unit=${unit}`),
         "--quiet",
         "--reverse",
         "--output=json",

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { Limits, printable, withoutInstance } from "../../base/mod.ts";
 import { healthCheckOf } from "../../cib/mod.ts";
 import type { StoredEvent } from "../../events/mod.ts";
-import { unitName } from "../../executor/mod.ts";
+import { isTrigger, unitName } from "../../executor/mod.ts";
 import { primitivesNamed } from "../../forecast/mod.ts";
 import { readSecret, SECRET } from "../../host/agents/mod.ts";
 import { type Resource, resourceParameters, unpackStatus } from "../../scheduler/mod.ts";
@@ -15,7 +15,7 @@ import {
   type ServiceOutput,
 } from "../../status/mod.ts";
 import { linesOf } from "../../timeline/mod.ts";
-import { anyCib } from "../check/mod.ts";
+import { anyCib, showUnits } from "../check/mod.ts";
 import { callersReadAccess, now } from "../cluster/mod.ts";
 import { collectPart } from "../incident/mod.ts";
 import { journalLines } from "./journal.ts";
@@ -106,11 +106,17 @@ async function serviceLines(
 ): Promise<PrintedLine[]> {
   const { cls, provider, type } = primitive;
   if (["systemd", "service", "lsb"].includes(cls) && !type.includes("/"))
-    return journalLines(unitName(type), Math.min(fromMs, toMs), toMs, count);
+    return journalLines(await withJobs(unitName(type)), Math.min(fromMs, toMs), toMs, count);
   if (provider !== "muster" || type !== "process") return [];
   const logfile = parameters.get("logfile");
   const path = logfile ? resolve("/", parameters.get("directory") ?? "", logfile) : undefined;
   return programLines(instanceName(primitive), path, toMs);
+}
+
+/** A timer prints nothing itself. */
+async function withJobs(unit: string): Promise<string[]> {
+  const jobs = isTrigger(unit) ? (await showUnits([unit])).get(unit)?.jobs : undefined;
+  return [unit, ...(jobs ?? [])];
 }
 
 /** What a resource's agent wrote to standard error, from the engine's log. */

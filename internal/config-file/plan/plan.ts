@@ -21,7 +21,7 @@ import { carryOut, mustStopFirst, type Prepared } from "./carry-out.ts";
 import { checkReferences, checkResult, checkSettings } from "./checks.ts";
 import { type Drafted, draftChange } from "./draft.ts";
 import { type CheckOptions, checkResources } from "./parameters.ts";
-import { unfencedNodes } from "./protection.ts";
+import { newUnfencedData, unfencedNodes } from "./protection.ts";
 import { withNewNames } from "./rename.ts";
 import { checkTwins } from "./twins.ts";
 import { awaitOutcome, type Waiting } from "./wait.ts";
@@ -263,6 +263,12 @@ async function tryOut(
   if (!fitsStoredSchema(stored, upgraded, draft.cib)) {
     const cause = `The CIB has the older schema ${stored.get("validate-with")}: run 'pcs cluster cib-upgrade' first.`;
     return { ...trial, refusal: { kind: "failed", cause, next } };
+  }
+  const withData = newUnfencedData(draft.base, draft.cib, localNow(env));
+  if (withData.length > 0) {
+    const cause = `This cluster is stateless: it has no fencing, so both nodes would run ${withData.join(", ")} after a split, and damage the data.`;
+    const way = "A service with data needs fencing; 'muster help two-nodes' tells how to add it.";
+    return { ...trial, refusal: { kind: "failed", cause, next: `${next} ${way}` } };
   }
   // No time passes on a copy.
   const waiting: Waiting = {

@@ -1,6 +1,6 @@
 /** What protects the cluster, and so is not taken away unasked. */
 import type { LocalTime } from "../../base/mod.ts";
-import { connectsToRemote } from "../../cib/mod.ts";
+import { connectsToRemote, primitivesWithData } from "../../cib/mod.ts";
 import { unpackStatus } from "../../scheduler/mod.ts";
 import { fenceTargets } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -17,6 +17,16 @@ export function unfencedNodes(before: Element, after: Element, time: LocalTime):
   };
   const bare = nodesOf(after, false);
   return bare.length === 0 ? [] : nodesOf(before, true).filter((node) => bare.includes(node));
+}
+
+/** The resources with data that a change adds to a stateless cluster, or whose cluster it makes stateless. */
+export function newUnfencedData(before: Element, after: Element, time: LocalTime): string[] {
+  const idsIn = (cib: Element): string[] => {
+    const ids = primitivesWithData(cib).map(({ id }) => id);
+    return ids.length > 0 && unpackStatus(cib, time).config.stateless ? ids : [];
+  };
+  const [was, is] = [idsIn(before), idsIn(after)];
+  return is.filter((id) => !was.includes(id));
 }
 
 /** The ids of fence devices and remote nodes, of what contains them, and of the tags and constraints that name nothing else. */

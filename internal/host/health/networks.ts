@@ -59,8 +59,14 @@ export class Networks {
     const misses = last?.misses ?? 0;
     this.#addresses.set(ip, { place, misses: miss ? misses + 1 : 0, tick: this.#tick });
     if (!place?.hasNeighbours || miss?.code === "no-carrier") return { miss };
-    if (!miss && misses >= ANNOUNCE_AFTER_MISSES && hasAddress(ip)) announce(place.link, ip);
+    if (!miss && misses >= ANNOUNCE_AFTER_MISSES) this.announce(watch);
     return { miss, address: place.link.address };
+  }
+
+  announce(watch: NetworkWatch): void {
+    const ip = canonicalAddress(watch.ip);
+    const place = this.#addresses.get(ip)?.place;
+    if (place?.hasNeighbours && hasAddress(ip)) announce(place.link, ip);
   }
 
   #probe(place: Place, peers: string[]): Miss | undefined {

@@ -25,6 +25,13 @@ export class HealthWatcher {
       this.#watches.delete(id);
       return;
     }
+    const before = this.#watches.get(id);
+    if (
+      watch.kind === "network" &&
+      before?.kind === "network" &&
+      watch.announcements !== before.announcements
+    )
+      this.#networks.announce(watch);
     this.#watches.set(id, watch);
     this.#timer ??= setInterval(() => this.#tick(), TICK_MS);
     if (!this.#samplers.has(id))

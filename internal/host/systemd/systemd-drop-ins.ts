@@ -158,11 +158,14 @@ export class DropIns {
   }
 }
 
+/** By the unit's kind. A persistent timer would take the runs on other nodes for missed, and repeat one after each move. */
+const SETTINGS: Readonly<Record<string, string>> = {
+  service: "\n[Service]\nRestart=no\nRestartForceExitStatus=\n",
+  timer: "\n[Timer]\nPersistent=no\n",
+};
+
 function dropInText(unit: string, ordered: boolean): string {
-  const name = unit.replace(/\.[a-z]+$/, "");
-  const service = unit.endsWith(".service")
-    ? "\n[Service]\nRestart=no\nRestartForceExitStatus=\n"
-    : "";
+  const at = unit.lastIndexOf(".");
   const order = ordered ? `Before=${TARGET}\n` : "";
-  return `[Unit]\nDescription=Cluster Controlled ${name}\n${order}${service}`;
+  return `[Unit]\nDescription=Cluster Controlled ${unit.slice(0, at)}\n${order}${SETTINGS[unit.slice(at + 1)] ?? ""}`;
 }

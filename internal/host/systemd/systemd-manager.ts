@@ -28,7 +28,14 @@ export interface UnitState {
   hasJob: boolean;
 }
 
-type Relation = "Before" | "ConsistsOf" | "BoundBy" | "TriggeredBy" | "Wants" | "Requires";
+type Relation =
+  | "Before"
+  | "ConsistsOf"
+  | "BoundBy"
+  | "TriggeredBy"
+  | "Triggers"
+  | "Wants"
+  | "Requires";
 
 /** systemd has ever more words for a unit that is up: active, reloading, refreshing. */
 export function isUp(state: string): boolean {
@@ -94,6 +101,11 @@ export class SystemdManager {
     );
   }
 
+  async resetFailed(unit: string, over: Over): Promise<void> {
+    const call = { ...MANAGER, member: "ResetFailedUnit", arguments: [unit] };
+    await this.#bus.call(call, over).catch(unlessUnloaded);
+  }
+
   /** How a service has failed, such as `exit-code, status 1`; null if it has not. */
   async ending(unit: string, over: Over): Promise<string | null> {
     const path = await this.#load(unit, over);
@@ -128,8 +140,9 @@ export class SystemdManager {
   /** Whether the unit's cgroup has a process. */
   async hasProcesses(unit: string, over: Over): Promise<boolean> {
     const call = { ...MANAGER, member: "GetUnitProcesses", arguments: [unit] };
+    const reply = await this.#bus.call(call, over).catch(unlessUnloaded);
     // The reply is an array, which begins with its length.
-    return new Reader((await this.#bus.call(call, over)).body).uint32() > 0;
+    return reply !== null && new Reader(reply.body).uint32() > 0;
   }
 
   async hasJob(unit: string, over: Over): Promise<boolean> {
@@ -235,6 +248,12 @@ export class SystemdManager {
         if (own === unit) this.#onChange({ unit: alias, state, hasJob });
     }
   }
+}
+
+/** systemd keeps a unit loaded for as long as it has failed, or its cgroup has a process. */
+function unlessUnloaded(error: unknown): null {
+  if (error instanceof DbusError && error.error.endsWith(".NoSuchUnit")) return null;
+  throw error;
 }
 
 /** `/org/freedesktop/systemd1/unit/nginx_2eservice` is nginx.service. */

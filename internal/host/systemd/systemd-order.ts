@@ -1,3 +1,4 @@
+import { isTrigger } from "../../executor/mod.ts";
 import type { Over } from "./systemd-bus.ts";
 import { TARGET } from "./systemd-drop-ins.ts";
 import type { SystemdManager } from "./systemd-manager.ts";
@@ -39,6 +40,11 @@ export async function partsOf(
       for (const part of await manager.related(unit, relation, over)) found.add(part);
   }
   return [...found].slice(1);
+}
+
+/** The units that a timer, a socket or a path unit starts. */
+export async function jobsOf(manager: SystemdManager, unit: string, over: Over): Promise<string[]> {
+  return isTrigger(unit) ? manager.related(unit, "Triggers", over) : [];
 }
 
 /** The sockets that can start this service, and that its own start brings up, as docker.service does with docker.socket. */

@@ -9,13 +9,23 @@ import { DbusError, SYSTEM_BUS } from "./dbus.ts";
 import { type Over, SYSTEMD, type SystemdPaths } from "./systemd-bus.ts";
 import { type DropInPaths, DropIns } from "./systemd-drop-ins.ts";
 import { INVALID_NAME, isUp, SystemdManager } from "./systemd-manager.ts";
-import { isDraining, ownSockets, partsOf, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
+import {
+  isDraining,
+  jobsOf,
+  ownSockets,
+  partsOf,
+  shutsDown,
+  unitsAfterTarget,
+} from "./systemd-order.ts";
 import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 import { UnitChanges } from "./unit-changes.ts";
+import { UnitJobs } from "./unit-jobs.ts";
 import { unitWithProcesses } from "./unit-processes.ts";
 
 /** While a job goes on, or a unit is neither up nor down. */
 const POLL_MS = 200;
+/** The shares of a trigger's stop timeout after which its job is stopped, and killed. */
+const JOB_SHARES = { stop: 0.5, kill: 0.9 };
 
 type Job = Parameters<UnitHost["run"]>[0];
 
@@ -23,6 +33,7 @@ interface Systemd {
   manager: SystemdManager;
   dropIns: DropIns;
   deaths: EarlyDeaths;
+  jobs: UnitJobs;
 }
 
 /** An operation under way. */
@@ -48,7 +59,9 @@ export function systemdUnits(log: Log, paths = machinePaths()): UnitHost {
   let listener: (news: UnitNews) => void = () => undefined;
   const deaths = new EarlyDeaths(() => clock.monotonicMs());
   const changes = new UnitChanges();
+  const jobs = new UnitJobs((news) => listener(news));
   const manager = new SystemdManager(paths, (changed) => {
+    jobs.changed(changed);
     deaths.changed(changed.unit);
     const news = changes.changed(changed);
     // The nodes of a sandbox share one systemd, so each would see the others' starts.
@@ -63,7 +76,7 @@ export function systemdUnits(log: Log, paths = machinePaths()): UnitHost {
     },
     run(job, done) {
       changes.follow(job.unit);
-      return run({ manager, dropIns, deaths }, job, done);
+      return run({ manager, dropIns, deaths, jobs }, job, done);
     },
     async close() {
       dropIns.parkAll();
@@ -153,7 +166,8 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     const up = (await restsUp(task)) || (await comesUp(task));
     const takenBack = task.dropIns.found(task.unit, up);
     if (takenBack || (up && task.manager.takeReloaded())) await avoidCycles(task);
-    if (!up) task.deaths.foundDown(task.unit);
+    if (up) await reportJob(task).catch(() => undefined);
+    else task.deaths.foundDown(task.unit);
     return up ? Ocf.ok : Ocf.notRunning;
   },
   async inspect(task) {
@@ -166,6 +180,8 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     if (!(await exists(task))) throw notFound(task.unit);
     task.dropIns.put(task.unit);
     await loadDropIns(task);
+    // A job counts as failed if the trigger's last stop here has ended it.
+    for (const job of await ownJobs(task)) await task.manager.resetFailed(job, task.over);
     // systemd keeps a unit's order in mind only while the unit runs or has a job.
     const [started] = await Promise.all([runJob(task, "StartUnit"), avoidCycles(task)]);
     if (!started || !(await staysUp(task))) return Ocf.error;
@@ -178,6 +194,7 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
   },
   async stop(task) {
     task.deaths.stopped(task.unit);
+    task.jobs.forget(task.unit);
     const sockets = await stopSockets(task).catch(() => []);
     try {
       if (await exists(task)) await runJob(task, "StopUnit");
@@ -187,6 +204,7 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
       if (!isMissing(error)) throw error;
     }
     if (await restsUp(task)) return Ocf.error;
+    if (!(await endJobs(task))) return Ocf.error;
     // A stop that fails because systemd will not tell would get the node fenced.
     await awaitParts(task, sockets).catch(() => undefined);
     if (task.over()) return Ocf.error;
@@ -236,6 +254,48 @@ async function stopSockets({ manager, dropIns, unit, over }: Task): Promise<stri
   const sockets = (await ownSockets(manager, unit, over)).filter((each) => !dropIns.has(each));
   for (const socket of sockets) await manager.enqueue("StopUnit", socket, "replace", over);
   return sockets;
+}
+
+/** A trigger's jobs, without those that are resources themselves. */
+async function ownJobs({ manager, dropIns, unit, over }: Task): Promise<string[]> {
+  return (await jobsOf(manager, unit, over)).filter((job) => !dropIns.has(job));
+}
+
+/** A socket with `Accept=yes` has a job for each connection, and none of those is reported. */
+async function reportJob(task: Task): Promise<void> {
+  const { manager, jobs, unit, over } = task;
+  const [job] = await ownJobs(task);
+  if (job !== undefined && !(unit.endsWith(".socket") && job.includes("@")))
+    jobs.seen(unit, job, await manager.state(job, over));
+}
+
+/**
+ * A job would go on beside the one that the trigger starts on its next node. It gets time to finish, unless it is a
+ * socket's server, which would never finish. False if it is still there.
+ */
+async function endJobs(task: Task): Promise<boolean> {
+  const { manager, unit, over, dueMs } = task;
+  const begun = clock.monotonicMs();
+  const msUntil = (share: number): number => begun + share * (dueMs - begun) - clock.monotonicMs();
+  const works = async (job: string): Promise<boolean> =>
+    (await manager.hasJob(job, over)) || (await manager.hasProcesses(job, over));
+  const end = async (job: string): Promise<boolean> => {
+    const [ofJob, waits] = [{ ...task, unit: job }, !unit.endsWith(".socket")];
+    while (waits && msUntil(JOB_SHARES.stop) > 0 && (await works(job))) await Bun.sleep(POLL_MS);
+    // A stop that times out would get the node fenced.
+    const cancel = clock.timer(Math.max(0, msUntil(JOB_SHARES.kill)), () => {
+      manager.kill(job, over).catch(() => undefined);
+    });
+    try {
+      await runJob(ofJob, "StopUnit").catch((error: unknown) => {
+        if (!isMissing(error)) throw error;
+      });
+      return !(await restsUp(ofJob));
+    } finally {
+      cancel();
+    }
+  };
+  return !(await Promise.all((await ownJobs(task)).map(end))).includes(false);
 }
 
 /** A target, or a wrapper like Debian's postgresql.service, is down before its parts begin to stop. */

@@ -1,5 +1,10 @@
 import { Ocf } from "../../base/mod.ts";
-import { isOfPromotableBundle, stopsOrphansNow } from "../../cib/mod.ts";
+import {
+  isOfPromotableBundle,
+  jobAttribute,
+  printJobReport,
+  stopsOrphansNow,
+} from "../../cib/mod.ts";
 import {
   type ChangeReason,
   cleanupOf,
@@ -87,9 +92,18 @@ export class ExecutorAdapter {
         return this.#monitorEarly(news.resource);
       case "unit-started":
         return this.strays.unitStarted(news.unit);
+      case "unit-job":
+        return this.#publishJob(jobAttribute(news.unit), news.job && printJobReport(news.job));
       case "address-added":
         return this.strays.addressAdded(news.address);
     }
+  }
+
+  /** Each monitor repeats the report, so one that was lost with the ring is made up for. */
+  #publishJob(name: string, value: string | null): void {
+    const { attributes, options } = this.#parts;
+    const held = attributes.query({ name, node: options.nodeName })[0]?.value ?? null;
+    if (value !== held) attributes.set(name, value);
   }
 
   #monitorEarly(resource: string): void {

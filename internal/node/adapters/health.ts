@@ -49,6 +49,7 @@ interface Check {
   companions: string[];
   /** What the host is checking, as text. Each order has a new id, so that late results of the last one are ignored. */
   order: { id: number; text: string } | null;
+  announcements: number;
 }
 
 /** The health checks within a node: the host runs them, and their results become node attributes and failed monitors. */
@@ -116,7 +117,7 @@ export class HealthAdapter {
     const settings = JSON.stringify([{ ...watch, addresses: [] }, isCloned]);
     if (before?.settings === settings) return Object.assign(before, { watch, companions });
     const self = this.#parts.options.nodeName;
-    const check = { resource, watch, settings, companions, order: null };
+    const check = { resource, watch, settings, companions, order: null, announcements: 0 };
     if (watch.kind === "network") return { ...check, judge: new NetworkJudge(self) };
     const judge = new ServiceJudge(self, watch, isCloned, this.#proven.includes(questionOf(watch)));
     if (watch.isFollowed) judge.started(this.#parts.now.monotonicMs + FIRST_MOVE_MS);
@@ -153,6 +154,14 @@ export class HealthAdapter {
       if (isAddress && judge instanceof ServiceJudge)
         judge.addressMoved(hasCome, this.#parts.now.monotonicMs);
     }
+  }
+
+  /** If another node has had an address that this one keeps, some neighbours still send its packets there. */
+  stoppedOn(node: string, resource: string): void {
+    const check = this.#checks.get(reportAttribute("network", resource));
+    if (!check || node === this.#parts.options.nodeName || !this.#running.has(resource)) return;
+    check.announcements += 1;
+    this.#judge(check);
   }
 
   #recordKill({ request, execTimeMs }: OperationResult): void {
@@ -212,7 +221,8 @@ export class HealthAdapter {
     this.#storeProof(check);
     if (fails) this.#tellExecutor(check, report);
     if (judge instanceof ServiceJudge) this.#order(check, judge.isRunning ? watch : null);
-    else if (watch.kind === "network") this.#order(check, { ...watch, peers: judge.peers });
+    else if (watch.kind === "network")
+      this.#order(check, { ...watch, peers: judge.peers, announcements: check.announcements });
     // Nothing tells of the return of quorum, or of a maintenance that a rule ends.
     const againMs =
       report.state === "failing" || report.spared

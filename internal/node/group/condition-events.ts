@@ -1,7 +1,13 @@
 /** Changes of the status that can make the scheduler stop a service although nothing has failed. */
 
 import { isTrue } from "../../base/mod.ts";
-import { healthCheckOf, parseCheckAttribute, statesOf, transientPairsOf } from "../../cib/mod.ts";
+import {
+  healthCheckOf,
+  isJobAttribute,
+  parseCheckAttribute,
+  statesOf,
+  transientPairsOf,
+} from "../../cib/mod.ts";
 import { type ClusterEvent, type EventOf, withOwnText } from "../../events/mod.ts";
 import { missedForMs, parseReport } from "../../health/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -77,10 +83,13 @@ function ofReport(
   ];
 }
 
-/** The scheduler does not read the reports of checks, so a transition goes on when they change. */
+/** The scheduler does not read the reports of checks and jobs, so a transition goes on when they change. */
 export function changesOnlyReports(before: Element, after: Element): boolean {
   const changes = [...attributeChanges(before, after)];
-  return changes.length > 0 && changes.every(([{ name }]) => parseCheckAttribute(name)?.isReport);
+  return (
+    changes.length > 0 &&
+    changes.every(([{ name }]) => isJobAttribute(name) || parseCheckAttribute(name)?.isReport)
+  );
 }
 
 function allowsPromotion(score: string | null): boolean {

@@ -136,6 +136,7 @@ export class Remoted {
           this.#execute({ type: "monitor-early", resource, hasFailedBefore: true });
         return;
       case "unit-started":
+      case "unit-job":
         return;
       case "timer": {
         const due = this.#timers.get(event.id);

@@ -30,7 +30,8 @@ export function lostFencing(
   const propertiesOf = (cib: Element) => propertiesAt(cib, localDate(time));
   const now = propertiesOf(after);
   if (!now.get("stonith-enabled")) {
-    return propertiesOf(before).get("stonith-enabled") ? [warning(DISABLED)] : [];
+    const isNews = propertiesOf(before).get("stonith-enabled") && !now.get("stateless");
+    return isNews ? [warning(DISABLED)] : [];
   }
   const [was, is] = [before, after].map((cib) =>
     readConfiguration(cib, "", localDate(time), supposedWatchdog(true)),

@@ -70,6 +70,8 @@ export interface ClusterOptions {
   noQuorumPolicy: QuorumPolicy;
   symmetric: boolean;
   fencingEnabled: boolean;
+  /** Fencing is off by choice, and nothing may have data. */
+  stateless: boolean;
   fencingAction: string;
   fencingTimeoutMs: number;
   startupFencing: boolean;

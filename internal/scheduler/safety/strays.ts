@@ -9,9 +9,11 @@ import type { Node } from "../model/node.ts";
 import type { Resource } from "../model/resource.ts";
 import type { WorkingSet } from "../model/working-set.ts";
 import { linkActions } from "../orderings/links.ts";
+import { noteCopiesOfSplit } from "./serving-copy.ts";
 
 /** Takes the stray copies out of the nodes on which their resources count as active. */
 export function setStraysAside(ws: WorkingSet): void {
+  if (ws.config.stateless && ws.corrects.servingCopyGoesOn) noteCopiesOfSplit(ws);
   for (const [resource, nodes] of ws.strays) {
     if (!isStoppedAlone(resource, nodes)) ws.strays.delete(resource);
     else for (const node of nodes) removeActiveNode(resource, node);

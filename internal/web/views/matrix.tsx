@@ -3,7 +3,7 @@ import { INFINITY_SCORE } from "../../base/mod.ts";
 import type { NodeState, ResourceState } from "../../status/mod.ts";
 import { t } from "../frame.ts";
 import { NodeLink, ResourceLink, StateChip } from "../parts.tsx";
-import { idleState, TONES } from "../summary.ts";
+import { idleState, jobPhrase, TONES } from "../summary.ts";
 
 /** So many columns can have the same width. */
 const FEW_NODES = 6;
@@ -137,6 +137,7 @@ const Cell: FC<{ resource: ResourceState; node: string }> = ({ resource, node })
     ({ state }) => state,
   );
   const failures = failuresOn(resource, node);
+  const job = resource.jobs?.find((each) => each.node === node);
   return (
     <td>
       {[...here].map(([state, { length }]) => (
@@ -145,6 +146,7 @@ const Cell: FC<{ resource: ResourceState; node: string }> = ({ resource, node })
           {length > 1 && ` ×${length}`}
         </span>
       ))}
+      {job && <small>{t(jobPhrase(job), job.unit)}</small>}
       {failures > 0 && (
         <small>{t("failures: {0}", failures >= INFINITY_SCORE ? "∞" : failures)}</small>
       )}

@@ -201,6 +201,21 @@ const has = (key: string, usual: string, odd: string | null): Case => ({
 
 /** The kind, the change, and what the command that fixes it contains. */
 export const CASES: [kind: string, given: Case, fix?: string][] = [
+  ["data-stays-behind", { report: { localData: { web: ["/var/lib/web"] } } }],
+  [
+    "data-without-fencing",
+    { properties: "stonith-enabled=false stateless=true", resources: mount },
+  ],
+  [
+    "enabled-at-boot",
+    {
+      resources: unit,
+      report: {
+        units: { "haproxy.service": { enabled: true, after: [], source: "/etc/a.container" } },
+      },
+    },
+    "systemctl daemon-reload",
+  ],
   [
     "no-failover",
     { constraints: ban("web", "node2") + ban("web", "node3") },

@@ -29,6 +29,7 @@ const TESTED = {
   "unit/fencer/watchdog.test.ts": `stonith-watchdog-timeout`,
   "simulated/fencing/watchdog-lease.test.ts": `watchdog-lease`,
   "simulated/operations/independent-recovery.test.ts": `independent-recovery`,
+  "simulated/membership/stateless.test.ts": `stateless`,
   "simulated/fencing/even-split.test.ts": `priority-fencing-delay`,
   "simulated/membership/members.test.ts": `node-pending-timeout`,
   "simulated/operations/job-limits.test.ts": `load-threshold node-action-limit`,

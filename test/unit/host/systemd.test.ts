@@ -11,6 +11,7 @@ import {
 import type { UnitHost } from "../../../internal/host/agents/agent-runner.ts";
 import { systemdUnits } from "../../../internal/host/systemd/systemd.ts";
 import { EarlyDeaths } from "../../../internal/host/systemd/systemd-starts.ts";
+import { UnitJobs } from "../../../internal/host/systemd/unit-jobs.ts";
 import { FakeSystemd, type Trouble } from "../../harness/fake-systemd.ts";
 import { scratch } from "../../harness/scratch.ts";
 
@@ -42,8 +43,9 @@ afterEach(async () => {
 function run(
   operation: "start" | "stop" | "status" | "inspect",
   timeoutMs = 60_000,
+  unit = "a.service",
 ): Promise<number | string> {
-  const job = { type: "run-unit", run: "", unit: "a.service", operation, timeoutMs } as const;
+  const job = { type: "run-unit", run: "", unit, operation, timeoutMs } as const;
   return new Promise((resolve) =>
     units.run(job, ({ outcome, code }) => resolve(outcome === "exited" ? code : outcome)),
   );
@@ -271,6 +273,56 @@ test("a stop takes along the socket that the service brings up, and no other", a
   };
   expect(await run("stop")).toBe(0);
   expect(systemd.stopped).toEqual(["a.socket", "a.service"]);
+});
+
+test("the stop of a timer waits for its job, and stops one that takes too long", async () => {
+  systemd.parts = { "a.timer Triggers": ["job.service"] };
+  systemd.populated = ["job.service"];
+  const patient = run("stop", 600_000, "a.timer");
+  while (systemd.calls.filter((member) => member === "GetUnitProcesses").length < 3)
+    await Bun.sleep(50);
+  expect(systemd.stopped).toEqual(["a.timer"]);
+  systemd.populated = [];
+  expect(await patient).toBe(0);
+  systemd.populated = ["job.service"];
+  expect(await run("inspect", 60_000, "a.timer")).toBe("failed");
+  systemd.stopped.length = 0;
+  expect([await run("stop", 4_000, "a.timer"), systemd.stopped]).toEqual([
+    0,
+    ["a.timer", "job.service"],
+  ]);
+});
+
+test("a socket's server is stopped without a wait, unless it is a resource itself", async () => {
+  await run("start");
+  systemd.parts = { "a.socket Triggers": ["a.service", "b.service"] };
+  systemd.populated = ["a.service", "b.service"];
+  expect([await run("stop", 600_000, "a.socket"), systemd.stopped]).toEqual([
+    0,
+    ["a.socket", "b.service"],
+  ]);
+});
+
+test("a timer does not make up for the runs of other nodes, and its job is reported while it runs here", async () => {
+  const news: unknown[] = [];
+  units.watch((each) => news.push(each.type === "unit-job" && each.job));
+  systemd.parts = { "a.timer Triggers": ["job.service"] };
+  await run("start", 60_000, "a.timer");
+  expect(readFileSync(at("units/a.timer.d/zz-pacemaker.conf"), "utf8")).toContain(
+    "[Timer]\nPersistent=no",
+  );
+  for (const operation of ["status", "stop"] as const) await run(operation, 60_000, "a.timer");
+  expect(news).toEqual([{ unit: "job.service", isRunning: true, hasFailed: false }, null]);
+});
+
+test("a job counts as failed until a later run has succeeded", () => {
+  const failed: unknown[] = [];
+  const jobs = new UnitJobs((news) => failed.push(news.type === "unit-job" && news.job?.hasFailed));
+  jobs.seen("a.timer", "job.service", "inactive");
+  for (const state of ["activating", "failed", "activating", "inactive"])
+    for (const unit of ["job.service", "other.service"])
+      jobs.changed({ unit, state, hasJob: false });
+  expect(failed).toEqual([false, false, true, true, false]);
 });
 
 test("the drop-in of Pacemaker or of an earlier release gives way to one that sorts last", async () => {

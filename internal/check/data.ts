@@ -1,0 +1,114 @@
+/** The services whose clients would find other data after a move, and what a node has to look at to know. */
+import { isDatabaseType, primitivesWithData } from "../cib/mod.ts";
+import { nameList, say } from "../messages/mod.ts";
+import type { Node, WorkingSet } from "../scheduler/mod.ts";
+import { type Cluster, idsOf } from "./cluster.ts";
+import { areaOf } from "./data-folders.ts";
+import { parametersOf, Relations } from "./relations.ts";
+import { allPrimariesOf, isAddress, isStorage, type Service } from "./services.ts";
+import type { Check } from "./types.ts";
+import { unitsOf } from "./units.ts";
+
+export interface DataWatch {
+  resource: string;
+  /** Their processes are looked at, and their `StateDirectory`. */
+  units: string[];
+  /** It is a program of ocf:muster:process. */
+  isProgram: boolean;
+  /** The folders that its parameters name as its data. */
+  named: string[];
+  /** The folders that the cluster mounts wherever the service runs. */
+  mounted: string[];
+  /** It has storage whose folders the configuration does not name, such as a ZFS pool. */
+  hasOtherMounts: boolean;
+}
+
+export const DATA_CHECKS: readonly Check<Cluster>[] = [
+  {
+    id: "data-stays-behind",
+    title: "a service that keeps data on its node's own disk, and can move",
+    basis: "observed",
+    severity: "warning",
+    *find({ services, reports, working }) {
+      for (const service of services) {
+        const { id } = service;
+        const seen = reports.filter(({ localData }) => localData?.[id]?.length);
+        const moving = seen.length === 0 ? [] : movingWith(service, services);
+        if (moving.length === 0) continue;
+        const folders = [...new Set(seen.flatMap(({ localData }) => localData![id]!))];
+        yield {
+          subject: id,
+          // No node is named, so that an acknowledgement outlasts a move.
+          resources: idsOf([...new Set([service, ...moving])]),
+          // Without fencing, each split leaves two copies that differ.
+          ...(working.config.stateless && { severity: "critical" }),
+          causes: [...new Set(folders.map(areaOf))],
+          text: say("data-stays-behind.text", {
+            id,
+            folders: nameList(folders),
+            nodes: nameList(seen.map(({ node }) => node)),
+          }),
+          next: say("data-stays-behind.next", { id }),
+        };
+      }
+    },
+  },
+  {
+    id: "data-without-fencing",
+    title: "storage or a database in a stateless cluster",
+    basis: "computed",
+    severity: "critical",
+    *find({ working: { config, cib } }) {
+      const resources = config.stateless ? idsOf(primitivesWithData(cib)) : [];
+      if (resources.length > 0)
+        yield { resources, text: say("data-without-fencing.text", { ids: nameList(resources) }) };
+    },
+  },
+];
+
+/** What takes the clients of a service to another node: the service itself, or the addresses of a clone. */
+function movingWith(service: Service, all: readonly Service[]): Service[] {
+  const { resource } = service;
+  const { isClone, promotable, unique } = resource.top();
+  const canMove = ({ wanted, possible, resource }: Service): boolean =>
+    wanted && possible.length > 1 && !resource.top().isClone;
+  if (!isClone) return [service].filter(canMove);
+  // These replicate their data themselves.
+  if (promotable || unique || isDatabaseType(resource.type)) return [];
+  return all.filter(
+    (each) =>
+      isAddress(each.resource) &&
+      canMove(each) &&
+      allPrimariesOf(each.resource).some(({ xml }) => xml === resource.xml),
+  );
+}
+
+/** For the services that run on this node. Without a node, for those that run anywhere. */
+export function dataWatchesOf(
+  working: WorkingSet,
+  all: readonly Service[],
+  node?: Node,
+): DataWatch[] {
+  const relations = new Relations(working, all);
+  return all.flatMap((service) => {
+    const { id, agent, resource, activeOn } = service;
+    const { datadir, pgdata } = parametersOf(service);
+    const units = resource.cls === "ocf" || isStorage(resource) ? [] : unitsOf(service);
+    const isProgram = agent === "ocf:muster:process";
+    const named = [datadir, pgdata].flatMap((path) => (path?.startsWith("/") ? path : []));
+    const isHere = activeOn.some((each) => each === (node ?? each));
+    if (!isHere || (!isProgram && units.length + named.length === 0)) return [];
+    if (movingWith(service, all).length === 0) return [];
+    const storage = all.filter(
+      (each) => isStorage(each.resource) && !relations.canPart(each, service),
+    );
+    return {
+      resource: id,
+      units,
+      isProgram,
+      named,
+      mounted: storage.flatMap((each) => parametersOf(each)["directory"] ?? []),
+      hasOtherMounts: storage.some(({ resource }) => /^ZFS$|\.mount$/.test(resource.type)),
+    };
+  });
+}

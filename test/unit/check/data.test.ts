@@ -1,0 +1,158 @@
+/** Which data would stay behind, and what follows from that. */
+import { expect, test } from "bun:test";
+import { basename } from "node:path";
+import {
+  clusterOf,
+  dataWatchesOf,
+  localFolders,
+  parseMounts,
+} from "../../../internal/check/mod.ts";
+import { seenProcess } from "../../../internal/command-support/check/data.ts";
+import { judge, setAcknowledgement } from "../../../internal/status/mod.ts";
+import { objections, snapshotOf } from "../../../internal/work/mod.ts";
+import { meta, service, TIME } from "../../harness/paper-cluster.ts";
+import { scratch } from "../../harness/scratch.ts";
+import { ban, type Case, inputOf, inspected, typed } from "./cases.ts";
+
+const MACHINE = parseMounts(`20 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw
+21 20 0:22 / /run rw - tmpfs tmpfs rw
+22 20 8:16 / /srv/my\\040disk rw - xfs /dev/sdb rw
+23 20 0:50 / /srv/nas rw - nfs4 nas:/a rw
+24 20 8:16 /shop /var/lib/bound rw - xfs /dev/sdb rw
+25 20 0:60 / /var/lib/containers/merged rw - overlay overlay rw`);
+const NOTHING = { named: [], mounted: [], hasOtherMounts: false };
+const writing = (...paths: string[]) => [
+  {
+    mounts: MACHINE,
+    written: paths.map((path) => ({ path, mount: "20", isEmpty: () => path.endsWith("empty") })),
+  },
+];
+
+test.each([
+  [["/var/lib/mysql/ibdata1", "/var/lib/mysql/shop/orders.ibd"], ["/var/lib/mysql"]],
+  [
+    ["/var/lib/postgresql/17/main/base/5/1", "/var/lib/postgresql/17/main/pg_wal/0"],
+    ["/var/lib/postgresql/17/main"],
+  ],
+  [
+    ["/opt/shop/db/shop.sqlite", "/srv/my disk/a"],
+    ["/opt/shop/db", "/srv/my disk"],
+  ],
+  [
+    ["/var/log/nginx/access.log", "/opt/shop/logs/a", "/opt/shop/error_log", "/opt/shop/shop.pid"],
+    [],
+  ],
+  [["/var/cache/nginx/a", "/var/lib/nginx/cache/a", "/tmp/a", "/var/tmp/a", "/run/a"], []],
+  [["/srv/nas/uploads/a", "/var/lib/cinder/empty"], []],
+])("who writes %j has data in %j", (paths, folders) => {
+  expect(localFolders(NOTHING, writing(...paths), MACHINE)).toEqual(folders);
+});
+
+test("a folder that the cluster mounts moves with the service, also through a bind mount", () => {
+  const named = ["/srv/my disk/db", "/var/lib/bound", "/var/lib/shop"];
+  expect(localFolders({ ...NOTHING, named }, [], MACHINE)).toEqual(named);
+  for (const storage of [{ mounted: ["/srv/my disk"] }, { hasOtherMounts: true }])
+    expect(localFolders({ ...NOTHING, named, ...storage }, [], MACHINE)).toEqual(["/var/lib/shop"]);
+});
+
+test("a container's writable volumes count by their folders on the machine, and its own layer does not", () => {
+  const mounts = parseMounts(`90 1 0:60 / / rw - overlay overlay rw
+91 90 8:1 /srv/wiki /data rw - ext4 /dev/sda1 rw
+92 90 8:1 /srv/theme /theme ro - ext4 /dev/sda1 rw
+93 90 8:1 /srv/wiki-hosts /etc/hosts rw - ext4 /dev/sda1 rw
+94 90 8:1 /srv/output /var/log rw - ext4 /dev/sda1 rw
+95 90 0:50 /pictures /pictures rw - nfs4 nas:/a rw`);
+  const written = [
+    { path: "/data/pages/a", mount: "91", isEmpty: () => false },
+    { path: "/app/a", mount: "90", isEmpty: () => false },
+  ];
+  expect(localFolders(NOTHING, [{ mounts, written }], MACHINE)).toEqual(["/srv/wiki"]);
+});
+
+const at = scratch();
+
+test("a real process shows the files that it writes, and no others", async () => {
+  const script =
+    "touch read; exec 3>>written 4<read 5>deleted 6<>both 2>output; rm deleted; echo a >&3; echo ready; read _";
+  const child = Bun.spawn(["sh", "-c", script], { cwd: at("."), stdin: "pipe" });
+  await child.stdout.getReader().read();
+  const { written, mounts } = seenProcess(`${child.pid}`);
+  const files = written.map(({ path, isEmpty }) => [basename(path), isEmpty()]);
+  child.kill();
+  expect(files).toEqual([
+    ["written", false],
+    ["both", true],
+  ]);
+  expect(mounts.map(({ id }) => id)).toContain(written[0]!.mount);
+});
+
+const unit = (type: string) =>
+  service("web").replace(/class=.*?"svc"/, `class="systemd" type="${type}"`);
+const clone = (inner: string, settings = "") => `<clone id="c">${meta(settings)}${inner}</clone>`;
+const VIP = typed("vip", "IPaddr2", "ip=10.0.0.9");
+const WITH_CLONE = '<rsc_colocation id="with" rsc="vip" with-rsc="c" score="INFINITY"/>';
+const FS = typed("fs", "Filesystem", "device=/dev/sdb directory=/data");
+
+test.each<[string, Case, string[][]]>([
+  ["a unit", { resources: unit("shop") + FS }, [[]]],
+  [
+    "a unit with its mount",
+    { resources: `<group id="g">${FS}${unit("shop")}</group>` },
+    [["/data"]],
+  ],
+  [
+    "a clone behind an address",
+    { resources: clone(unit("shop")) + VIP, constraints: WITH_CLONE },
+    [[]],
+  ],
+  ["a clone without an address", { resources: clone(unit("shop")) }, []],
+  [
+    "a replicated database",
+    { resources: clone(unit("mariadb")) + VIP, constraints: WITH_CLONE },
+    [],
+  ],
+  [
+    "a unit of one node",
+    { resources: unit("shop"), constraints: ban("web", "node2") + ban("web", "node3") },
+    [],
+  ],
+])("what is looked at for %s", (_, given, mounted) => {
+  const { working, services } = clusterOf(inputOf(given));
+  expect(dataWatchesOf(working, services).map((watch) => watch.mounted)).toEqual(mounted);
+});
+
+test("planned work does not move the service until its folder is acknowledged", () => {
+  const given = { constraints: '<rsc_location id="l" rsc="web" node="node2" score="1"/>' };
+  const findingsWith = (...web: string[]) =>
+    inspected({ ...given, report: { localData: { web } } }).findings;
+  const [{ cib }, checked] = [inputOf(given), findingsWith("/var/lib/web/a")];
+  const refused = () =>
+    (["move", "drain", "fence"] as const).flatMap((kind) =>
+      ["node2", "node3"]
+        .filter((node) =>
+          JSON.stringify([
+            ...objections(
+              { ...snapshotOf(cib, TIME, "node1"), checked },
+              { kind, node, expendable: kind === "move" ? [] : ["web"] },
+            ),
+          ]).includes("data-stays-behind"),
+        )
+        .map((node) => `${kind} ${node}`),
+    );
+  expect(refused()).toEqual(["move node2", "move node3", "drain node2", "fence node2"]);
+  setAcknowledgement(cib, "data-stays-behind:web", "a cache", checked);
+  expect(refused()).toEqual([]);
+  const { facts } = snapshotOf(cib, TIME, "node1");
+  expect(judge(facts, findingsWith("/var/lib/web/b")).findings).toEqual([]);
+  expect(judge(facts, findingsWith("/var/lib/web", "/srv/uploads")).verdict).toBe("warning");
+});
+
+test("in a stateless cluster, data on a node's disk are critical", () => {
+  const given = {
+    properties: "stonith-enabled=false stateless=true",
+    report: { localData: { web: ["/srv/web"] } },
+  };
+  expect(inspected(given).findings).toMatchObject([
+    { id: "data-stays-behind:web", severity: "critical" },
+  ]);
+});
