@@ -1,5 +1,4 @@
-import { isIP } from "node:net";
-import { parseCheckTarget } from "../../internal/cib/mod.ts";
+import type { Result } from "../../internal/base/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   addToResult,
@@ -10,18 +9,26 @@ import {
   runCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
+import {
+  DATA_WORDS,
+  exampleIds,
+  fillExample,
+  haproxyExample,
+  NFS_SAMPLES,
+  nfsExample,
+  readWishes,
+  serviceExample,
+} from "../../internal/config-file/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import galera from "../../packaging/docs/examples/galera.yaml" with { type: "text" };
-import haproxy from "../../packaging/docs/examples/haproxy.yaml" with { type: "text" };
-import nfs from "../../packaging/docs/examples/nfs.yaml" with { type: "text" };
 import openstack from "../../packaging/docs/examples/openstack.yaml" with { type: "text" };
 import postgresql from "../../packaging/docs/examples/postgresql.yaml" with { type: "text" };
 import service from "../../packaging/docs/examples/web-service.yaml" with { type: "text" };
 import { complain, refuseRemoteCib } from "./arguments.ts";
 
 interface Example {
-  text: string;
+  /** A file of the manual that is filled in, or the function that builds the file. */
+  source: string | typeof serviceExample;
   about: string;
   /** The texts in the file that a value replaces. */
   samples?: Record<string, string>;
@@ -34,13 +41,20 @@ interface Example {
 }
 
 const CHOICES = {
+  data: "data=none|nfs|disk|drbd  where its data live",
+  directory: "[directory=/var/lib/shop]  the folder of the data",
+  device: "[device=SERVER:/FOLDER or /dev/...]  what is mounted there",
+  fstype: "[fstype=ext4]",
+  drbd: "[drbd=r0]",
   check: "[check=http://localhost/]  a health check; see 'muster help health-checks'",
-  failover: "[failover=fast]  do not wait for fencing; see 'muster help haproxy'",
+  failover: "[failover=fast]  without data, do not wait for fencing; see 'muster help haproxy'",
   version: "[version=17]  if several are installed",
 };
 
 const WITHOUT_CHECK =
   "Note: Without a health check, a service that hangs or answers with errors goes unnoticed. Add one with check=http://localhost/";
+const WHERE_ARE_DATA = `Where do the data of this service live? With this file, what it stores on a node stays behind when it moves.
+Add data=none, data=nfs, data=disk or data=drbd; see 'muster help own-application'.`;
 const FAST = `Note: With failover=fast, a node that is cut off or paused can hold an address for a while after another node has taken it.
 To notice a lost node within about 2 s, also run this. A node that pauses for that long can then be fenced:
   pcs cluster config update totem token=1000 token_coefficient=0`;
@@ -49,47 +63,42 @@ const EXAMPLES = new Map<string, Example>([
   [
     "service",
     {
-      text: service,
-      about: "a systemd unit with an address",
+      source: serviceExample,
+      about: "your own systemd unit, container or timer; see 'muster help own-application'",
       samples: { unit: "nginx" },
-      choices: ["check"],
+      choices: ["data", "directory", "device", "fstype", "drbd", "check", "failover"],
     },
   ],
   [
     "haproxy",
     {
-      text: haproxy,
-      about: "haproxy on all nodes, with up to three addresses",
+      source: haproxyExample,
+      about: "haproxy on all nodes, with addresses that spread over them",
       choices: ["check", "failover"],
     },
   ],
   [
     "nfs",
     {
-      text: nfs,
+      source: nfsExample,
       about: "a file server on DRBD",
-      samples: {
-        clients: "192.0.2.0/24",
-        drbd: "r0",
-        device: "/dev/drbd0",
-        directory: "/srv/drbd",
-      },
+      samples: NFS_SAMPLES,
     },
   ],
   [
     "postgresql",
     {
-      text: postgresql,
+      source: postgresql,
       about: "a replicated database",
       choices: ["version"],
       adapt: adaptDatabase,
     },
   ],
-  ["galera", { text: galera, about: "MariaDB with Galera", adapt: adaptGalera }],
+  ["galera", { source: galera, about: "MariaDB with Galera", adapt: adaptGalera }],
   [
     "openstack",
     {
-      text: openstack,
+      source: openstack,
       about: "a control plane, with a public, an internal and Redis's address",
       choices: ["check"],
       check: "http://127.0.0.1/",
@@ -111,8 +120,8 @@ export const main = ownCommand({
     "": form({
       args: "[NAME] [KEY=VALUE...]",
       about: `Prints a commented file for 'muster apply', with this cluster's nodes and your values. Every example
-takes address=ADDRESS[/LENGTH][,...], nodes=NODE,... and prefix=NAME. A prefix is put before each id, so that a
-further service does not replace an earlier one.
+takes address=ADDRESS[/LENGTH][@INTERFACE][,...], nodes=NODE,... and prefix=NAME. A prefix is put before each id, so
+that a further service does not replace an earlier one.
 
 The examples, with their further keys and defaults:
 
@@ -125,8 +134,10 @@ ${LIST.join("\n")}`,
     }),
   },
   examples: {
-    "muster example service unit=nginx address=192.0.2.10 > web.yaml":
-      "make the file for a systemd unit with an address",
+    "muster example service unit=nginx data=none address=192.0.2.10 > web.yaml":
+      "a systemd unit without data, behind an address",
+    "muster example service unit=mariadb data=disk device=/dev/sdb directory=/var/lib/mysql address=192.0.2.11":
+      "a database on a shared disk",
   },
   exitCodes: { 0: "printed", 1: "a wrong command line" },
   usageCode: 1,
@@ -139,7 +150,7 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
     throw new UsageError(
       `there is no example '${name}'; choose one of ${[...EXAMPLES.keys()].join(", ")}`,
     );
-  const { text, samples = {}, choices = [] } = example;
+  const { samples = {}, choices = [] } = example;
   const values = readValues(words, [
     "address",
     "nodes",
@@ -147,42 +158,45 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
     ...Object.keys(samples),
     ...choices,
   ]);
-  const addresses = values.get("address")?.split(",") ?? [];
-  const wrong = addresses.find((each) => !isAddress(each));
-  if (wrong !== undefined)
-    throw new UsageError(`'${wrong}' is not an address such as 192.0.2.10 or 192.0.2.10/24`);
-  const prefix = values.get("prefix");
-  if (prefix !== undefined && !/^[a-z_][\w.-]*$/i.test(prefix))
-    throw new UsageError(
-      "a prefix begins with a letter, and has only letters, digits, '-', '_' and '.'",
-    );
-  const [check, failover = "safe"] = [values.get("check") ?? example.check, values.get("failover")];
-  const target = check === undefined ? null : parseCheckTarget(check);
-  if (target?.ok === false) throw new UsageError(`the check ${target.error}`);
-  if (failover !== "safe" && failover !== "fast")
-    throw new UsageError(`failover is 'safe' or 'fast', not '${failover}'`);
-  const isFast = failover === "fast";
+  const wishes = required(readWishes(values));
+  const { addresses, check = example.check, isFast } = wishes;
   const cib = await makeEnvironment().cib.read();
   const configuration = cib.ok ? cib.value.first("configuration") : null;
   const nodes = values.get("nodes")?.split(",") ?? clusterNodes(configuration);
+  const primitives = configuration?.descendants("primitive");
+  const agents = primitives?.map((each) => `${each.get("class")}:${each.get("type")}`) ?? null;
+  const isUnanswered = name === "service" && !values.has("data");
+  if (isUnanswered && (isFast || addresses.length > 1 || DATA_WORDS.some((key) => values.has(key))))
+    throw new UsageError(
+      "first say where the data live: data=none, data=nfs, data=disk or data=drbd",
+    );
+  const source: Example["source"] = isUnanswered ? service : example.source;
   const replacements = new Map(
     Object.entries(samples).map(([key, sample]) => [sample, values.get(key) ?? sample]),
   );
-  const filled = fillExample(text, { nodes, addresses, replacements, prefix, check, isFast });
-  if (!filled.ok) throw new UsageError(filled.error);
-  const file = example.adapt?.(filled.value, nodes, values) ?? filled.value;
+  const { text, warnings } =
+    typeof source === "string"
+      ? {
+          text: required(fillExample(source, { ...wishes, nodes, replacements, check })),
+          warnings: isUnanswered ? [WHERE_ARE_DATA] : [],
+        }
+      : required(source(values, wishes, { nodes, agents }));
+  const file = example.adapt?.(text, nodes, values) ?? text;
   addToResult({ text: file });
   out(file);
-  if (check === undefined && choices.includes("check")) complain(WITHOUT_CHECK);
+  // A service of the user's own may well have no address, and then no clients either.
+  const isServer = addresses.length > 0 || !values.has("data");
+  if (check === undefined && choices.includes("check") && isServer) complain(WITHOUT_CHECK);
   if (isFast) complain(FAST);
-  const taken = exampleIds(filled.value).filter((id) => configuration?.byId(id));
+  for (const warning of warnings) complain(`Warning: ${warning}`);
+  const taken = exampleIds(text).filter((id) => configuration?.byId(id));
   if (taken.length > 0)
     complain(
       `Warning: The cluster already has ${taken.join(", ")}, and this file would change them. For a further service, add prefix=NAME`,
     );
   const missing = [
-    ...(addresses.length === 0 ? ["address"] : []),
-    ...(nodes.length === 0 ? ["nodes"] : []),
+    ...(addresses.length === 0 && isServer ? ["address"] : []),
+    ...(nodes.length === 0 && /\bnode1\b/.test(text) ? ["nodes"] : []),
     ...["unit", "clients"].filter((key) => key in samples && !values.has(key)),
   ];
   if (missing.length > 0)
@@ -231,9 +245,9 @@ function readValues(words: string[], keys: string[]): Map<string, string> {
   return values;
 }
 
-function isAddress(text: string): boolean {
-  const [, ip = "", length = 0] = /^([^/]+)(?:\/(\d+))?$/.exec(text) ?? [];
-  return isIP(ip) > 0 && Number(length) <= (isIP(ip) === 4 ? 32 : 128);
+function required<T>(result: Result<T>): T {
+  if (result.ok) return result.value;
+  throw new UsageError(result.error);
 }
 
 function clusterNodes(configuration: Element | null): string[] {

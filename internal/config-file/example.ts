@@ -11,26 +11,26 @@ import {
   type YAMLMap,
 } from "yaml";
 import { err, ok, type Result } from "../base/mod.ts";
+import { SCOPE } from "./service/parts.ts";
+import type { Address } from "./service/wishes.ts";
 
 export interface ExampleValues {
   /** Empty to keep node1, node2 and node3. */
   nodes: string[];
-  /** With an optional prefix length. Empty to keep the file's. */
-  addresses: string[];
+  /** Empty to keep the file's. */
+  addresses: Address[];
   /** Other texts of the file, and what stands for them. */
   replacements: Map<string, string>;
   /** Is put before each id, for a second service of this kind. */
   prefix?: string | undefined;
   /** Without one, the file's health check becomes a comment. */
   check?: string | undefined;
-  /** The resources start on another node before a lost one is fenced. */
-  isFast?: boolean;
 }
 
 /** The fence devices are left out: a cluster has its own. */
 export function fillExample(
   text: string,
-  { nodes, addresses, replacements, prefix, check, isFast }: ExampleValues,
+  { nodes, addresses, replacements, prefix, check }: ExampleValues,
 ): Result<string> {
   const document = parseDocument(text, { merge: true });
   const slots = resourcesOf(document, /:IPaddr2$/);
@@ -54,7 +54,6 @@ export function fillExample(
     // A program in the file belongs to its guide, and only a URL stands for the user's own check.
     if (check && `${resource!.getIn(["meta", "health-check"])}`.startsWith("http:"))
       resource!.setIn(["meta", "health-check"], check);
-    if (isFast) resource!.setIn(["meta", "requires"], "quorum");
   }
   const entry = document.getIn(["nodes", nodes[0]]);
   if (isMap(entry))
@@ -62,22 +61,14 @@ export function fillExample(
       "nodes",
       document.createNode(Object.fromEntries(nodes.map((name) => [name, entry.toJSON()]))),
     );
-  for (const [at, address] of addresses.entries()) {
-    const [ip, length] = address.split("/");
-    // Without a length, the agent takes that of the interface's network.
-    slots[at]!.value!.set(
-      "parameters",
-      document.createNode({ ip, ...(length && { cidr_netmask: Number(length) }) }, { flow: true }),
-    );
-  }
-  const scope =
-    "# With --prune, this file leaves fencing, alerts, rights and the cluster's settings alone.\nscope: services\n\n";
+  for (const [at, address] of addresses.entries())
+    slots[at]!.value!.set("parameters", document.createNode(address, { flow: true }));
   return ok(
     document
       .toString({ lineWidth: 0, flowCollectionPadding: false })
       .replace(/(?<=^ +)health-check:/m, check ? "$&" : "# $&")
       .replace(/^(resources:\n)\s*\n/m, "$1")
-      .replace(/^(?=\w)/m, scope),
+      .replace(/^(?=\w)/m, SCOPE),
   );
 }
 

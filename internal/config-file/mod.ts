@@ -16,3 +16,11 @@ export {
 } from "./plan/plan.ts";
 export { messageText, planText } from "./plan/text.ts";
 export { type Failure, OUTDATED } from "./plan/write.ts";
+export {
+  DATA_WORDS,
+  haproxyExample,
+  NFS_SAMPLES,
+  nfsExample,
+  serviceExample,
+} from "./service/examples.ts";
+export { readWishes } from "./service/wishes.ts";

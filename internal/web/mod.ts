@@ -7,7 +7,7 @@ export type { Frame } from "./frame.ts";
 export { render } from "./layout.tsx";
 export { headline, tallies } from "./summary.ts";
 export { terminalLines } from "./terminal.ts";
-export { ChangeView, DoneView, DryRunView } from "./views/change.tsx";
+export { ChangeView, DoneView, DryRunView, FileDryRunView } from "./views/change.tsx";
 export { ConfigurationView } from "./views/configuration.tsx";
 export { DependenciesView } from "./views/dependencies.tsx";
 export { DocsView } from "./views/docs.tsx";

@@ -25,6 +25,7 @@ const INPUTS: Record<string, object> = {
   "/ui/log": { node: MARKUP, resource: MARKUP, fromMs: 1, toMs: 2 },
   "/ui/forms/{form}": { id: MARKUP },
   "/ui/forms/{form}/dry-run": { name: MARKUP, member0: "web" },
+  "/ui/forms/service/do": { unit: MARKUP, data: "none", version: "0.1" },
   "/api/v1/apply": { text: "tags: {}", variables: { a: "b" }, dryRun: true },
   "/ui/do": { command, plan: "p", key: "k" },
   "/api/v1/tokens": credentials,

@@ -54,6 +54,18 @@ test("a pair is never left without fencing silently", () => {
   expect(fencingNotes(wishesOf("a b --no-fencing"), machines())[0]).toContain("OFF");
 });
 
+test("a stateless pair notices a loss quickly, serves alone, and is told the price", () => {
+  const pair = wishesOf("a b --stateless");
+  expect([...wishProblems(pair)]).toEqual([]);
+  expect(stepsOf(pair, machines(), "blank").map(stepLine).join()).toMatch(
+    /setup a-cluster a b totem token=1000 quorum wait_for_all=0,.*stonith-enabled=false stateless=true/,
+  );
+  expect(fencingNotes(pair, machines())[0]).toContain("BOTH hold each address");
+  expect(readWishes(parseWords(["a", "b"], OPTIONS), () => "stateless")).toEqual(pair);
+  for (const line of [`${THREE} --stateless`, "a b --arbitrator c --stateless"])
+    expect([...wishProblems(wishesOf(line))].join()).toContain("is for two machines");
+});
+
 test("softdog is loaded where it is needed, and its limits are said", () => {
   const all = machines({ watchdog: "softdog" });
   expect(stepsOf(wishesOf(THREE), all, "blank").map(stepLine).join()).toContain("SBD_SOFTDOG=yes");
@@ -167,37 +179,32 @@ test("a cluster that has started is not set up again", () => {
   );
 });
 
-test.each(["web-service", "haproxy", "nfs", "postgresql", "galera", "openstack"])(
-  "%s.yaml is filled in",
-  (name) => {
-    const text = readFileSync(
-      `${import.meta.dir}/../../packaging/docs/examples/${name}.yaml`,
-      "utf8",
-    );
-    const replacements = new Map([
-      ["nginx", "app@1"],
-      ["192.0.2.0/24", "*"],
-    ]);
-    const filled = fillExample(text, {
-      nodes: ["a", "b", "c", "d"],
-      addresses: ["10.1.1.1/16"],
-      replacements,
-    });
-    if (!filled.ok) throw new Error(filled.error);
-    expect(filled.value).toStartWith("# ");
-    expect(filled.value).not.toMatch(
-      /node\d|192\.0\.2|203\.0|stonith|IPMI|nginx|address-(api|internal)|migration-threshold/,
-    );
-    expect(JSON.stringify(parse(filled.value))).toContain('{"ip":"10.1.1.1","cidr_netmask":16}');
-  },
-);
+test.each(["web-service", "postgresql", "galera", "openstack"])("%s.yaml is filled in", (name) => {
+  const text = readFileSync(
+    `${import.meta.dir}/../../packaging/docs/examples/${name}.yaml`,
+    "utf8",
+  );
+  const replacements = new Map([["nginx", "app@1"]]);
+  const filled = fillExample(text, {
+    nodes: ["a", "b", "c", "d"],
+    addresses: [{ ip: "10.1.1.1", cidr_netmask: 16 }],
+    replacements,
+  });
+  if (!filled.ok) throw new Error(filled.error);
+  expect(filled.value).toStartWith("# ");
+  expect(filled.value).not.toMatch(
+    /node\d|192\.0\.2|203\.0|stonith|IPMI|nginx|address-(api|internal)|migration-threshold/,
+  );
+  expect(JSON.stringify(parse(filled.value))).toContain('{"ip":"10.1.1.1","cidr_netmask":16}');
+});
 
 test("the OpenStack example has Redis only with a third address, and a check of its own for cinder-volume", () => {
   const text = readFileSync(
     `${import.meta.dir}/../../packaging/docs/examples/openstack.yaml`,
     "utf8",
   );
-  const settingsFor = (...addresses: string[]): string => {
+  const settingsFor = (...ips: string[]): string => {
+    const addresses = ips.map((ip) => ({ ip }));
     const values = { nodes: [], addresses, replacements: new Map(), check: "http://localhost:81/" };
     const filled = fillExample(text, values);
     return filled.ok ? JSON.stringify(parse(filled.value)) : filled.error;
@@ -213,7 +220,7 @@ test("the OpenStack example has Redis only with a third address, and a check of 
   ]);
 });
 
-test.each(["web-service", "haproxy", "nfs", "postgresql", "galera", "openstack"])(
+test.each(["web-service", "postgresql", "galera", "openstack"])(
   "with a prefix, %s.yaml names no id of the plain file",
   (name) => {
     const path = `${import.meta.dir}/../../packaging/docs/examples/${name}.yaml`;

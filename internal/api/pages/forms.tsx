@@ -1,4 +1,4 @@
-/** The forms. Each makes a pcs command, and leads into that command's dry run. */
+/** The forms. Each makes a pcs command or a service's file, and leads into its dry run. */
 import { z } from "zod";
 import { orProblem, Problem } from "../../status/mod.ts";
 import {
@@ -14,6 +14,7 @@ import { sharedQuery } from "../requests/query.ts";
 import type { WebRequest } from "../requests/request.ts";
 import { dryRunPage } from "./change.tsx";
 import { overviewOf, type PageRoute, pageRoute, show } from "./page.tsx";
+import { servicePage } from "./service.tsx";
 
 const Address = z.object({
   form: z.enum(Object.keys(FORMS) as FormName[]),
@@ -54,9 +55,27 @@ function formPage(
   );
 }
 
+/** Without the `version` that a dry run has shown, it is that dry run. */
+async function addService(
+  request: WebRequest,
+  fields: Record<string, string>,
+  version: string,
+): Promise<Response> {
+  const [form, input] = [FORMS.service(), new FormInput(fields)];
+  const page = await orProblem(() => servicePage(request, form.example!(input), version));
+  const address = { form: "service", id: "", agent: "" } as const;
+  return page instanceof Problem ? formPage(request, address, form, input, page) : page;
+}
+
 export const formRoutes: Record<string, PageRoute> = {
   "/ui/forms/{form}": pageRoute("GET", "write", Address, async (request, address) =>
     formPage(request, address, await buildForm(request, address)),
+  ),
+  "/ui/forms/service/do": pageRoute(
+    "POST",
+    "write",
+    z.object({ version: Word.min(1) }).catchall(Word),
+    (request, fields) => addService(request, fields, fields.version),
   ),
   "/ui/forms/{form}/dry-run": pageRoute(
     "POST",
@@ -66,6 +85,7 @@ export const formRoutes: Record<string, PageRoute> = {
       const form = await buildForm(request, fields);
       const input = new FormInput(fields);
       const { command } = form;
+      if (form.example) return addService(request, fields, "");
       if (command === undefined) return formPage(request, fields, form);
       const secrets = form.sections
         .flatMap((section) => section.fields)

@@ -119,7 +119,7 @@ function preferredLanguage({ context }: WebRequest): string {
 function addressOf({ context: { req } }: WebRequest): string {
   const { pathname, search } = new URL(req.url);
   if (pathname === "/ui/dry-run" || pathname === "/ui/do") return "/ui/change";
-  if (pathname.startsWith("/ui/forms/")) return pathname.replace(/\/dry-run$/, "") + search;
+  if (pathname.startsWith("/ui/forms/")) return pathname.replace(/\/(dry-run|do)$/, "") + search;
   return req.method === "GET" && pathname !== "/ui/enter" ? pathname + search : "/";
 }
 

@@ -37,6 +37,7 @@ import operate from "../../../packaging/docs/operate.md" with { type: "text" };
 import operationsAndFencing from "../../../packaging/docs/operations-and-fencing.md" with {
   type: "text",
 };
+import ownApplication from "../../../packaging/docs/own-application.md" with { type: "text" };
 import packages from "../../../packaging/docs/packages.md" with { type: "text" };
 import platforms from "../../../packaging/docs/platforms.md" with { type: "text" };
 import quorumDevice from "../../../packaging/docs/quorum-device.md" with { type: "text" };
@@ -63,6 +64,7 @@ export const GUIDES: Record<string, string> = {
   concepts,
   sandbox,
   install,
+  "own-application": ownApplication,
   "two-nodes": twoNodes,
   fencing,
   haproxy,

@@ -45,8 +45,10 @@ export interface Form {
   /** The words of the agent about itself. */
   about?: string;
   sections: Section[];
-  /** The words after `pcs`. A form without a command only leads to the next form. */
+  /** The words after `pcs`. A form with neither this nor an example only leads to the next form. */
   command?(input: FormInput): string[];
+  /** The words after `muster example service`, whose file is then applied. */
+  example?(input: FormInput): Map<string, string>;
 }
 
 /** What forms are made from. */

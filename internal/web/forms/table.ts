@@ -4,6 +4,7 @@ import { type Form, type FormSource, requireChange, settingSections } from "./fo
 import { groupMember, newClone, newGroup } from "./groups.ts";
 import { DEFAULT_META, metaFields, OPERATION_META } from "./meta.ts";
 import { editResource, newFenceDevice, newResource } from "./resources.ts";
+import { newService } from "./service.ts";
 
 const USUAL_PROPERTIES =
   /^(maintenance-mode|no-quorum-policy|(stonith|fencing)-(enabled|action|timeout)|priority-fencing-delay)$/;
@@ -47,6 +48,7 @@ function operationDefaults({ configuration }: FormSource): Form {
 }
 
 export const FORMS = {
+  service: newService,
   resource: newResource,
   "fence-device": newFenceDevice,
   edit: editResource,

@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import type { Outcome, ProblemBody } from "../../status/mod.ts";
+import type { Forecast, Outcome, ProblemBody } from "../../status/mod.ts";
 import { escapeAttribute } from "../../xml/mod.ts";
 import { commandLine, commandWords } from "../command-line.ts";
 import type { Danger } from "../danger.ts";
@@ -125,27 +125,62 @@ export const DryRunView: FC<{
             <pre>{withoutSecrets(edits.join("\n"), secrets)}</pre>
           </>
         )}
-        {Object.entries({ ...fields, shown }).map(([name, value]) => (
-          <input type="hidden" name={name} value={value} />
-        ))}
         {danger && (
           <label class="check">
             <input type="checkbox" name="understood" value="yes" required />
             {t("I understand the danger, and {0} is the cluster that I want to change.", cluster)}
           </label>
         )}
-        <p class="row">
-          <button class={danger ? "primary critical" : "primary"} type="submit">
-            {t("Do it")}
-          </button>
-          <a class="button" href="/">
-            {t("Cancel")}
-          </a>
-        </p>
+        <Confirmation fields={{ ...fields, shown }} isDangerous={danger !== null} />
       </form>
     </Page>
   );
 };
+
+/** The plan for a file. `fields` go to `action` with the administrator's yes. */
+export const FileDryRunView: FC<{
+  command: string;
+  text: string;
+  warnings: string[];
+  forecast: Forecast | null;
+  action: string;
+  fields: Record<string, string>;
+}> = ({ command, text, warnings, forecast, action, fields }) => (
+  <Page title={t("Dry run")}>
+    <div>
+      <h1>{t("Dry run")}</h1>
+      <code>{command}</code>
+    </div>
+    {warnings.length > 0 && (
+      <Verdict tone="warning">
+        <Sentences texts={warnings} />
+      </Verdict>
+    )}
+    {forecast && <ForecastView forecast={forecast} />}
+    <form class="card stack" method="post" action={action}>
+      <h2>{t("Nothing has been changed yet.")}</h2>
+      <pre lang="en">{text}</pre>
+      <Confirmation fields={fields} />
+    </form>
+  </Page>
+);
+
+const Confirmation: FC<{ fields: Record<string, string>; isDangerous?: boolean }> = ({
+  fields,
+  isDangerous,
+}) => (
+  <p class="row">
+    {Object.entries(fields).map(([name, value]) => (
+      <input type="hidden" name={name} value={value} />
+    ))}
+    <button class={isDangerous ? "primary critical" : "primary"} type="submit">
+      {t("Do it")}
+    </button>
+    <a class="button" href="/">
+      {t("Cancel")}
+    </a>
+  </p>
+);
 
 export const DoneView: FC<{ command: string; outcome: Outcome; sinceMs: number }> = ({
   command,

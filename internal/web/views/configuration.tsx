@@ -54,6 +54,7 @@ export const ConfigurationView: FC<{ configuration: Configuration } & Selection>
       {resources.length > ROWS_WITHOUT_SEARCH && <Search find={find} />}
       <Card title={t("Resources")}>
         <p class="row">
+          <FormLink form="service" label="Add a service" />
           <FormLink form="resource" label="Add a resource" />
           <FormLink form="fence-device" label="Add a fence device" />
           <FormLink form="group" label="Add a group" />

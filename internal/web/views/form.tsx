@@ -24,7 +24,7 @@ interface Props {
 
 export const FormView: FC<Props> = ({ form, path, query, input, problem }) => {
   const title = t(...form.title);
-  const isLast = form.command !== undefined;
+  const isLast = (form.command ?? form.example) !== undefined;
   return (
     <Page title={title}>
       <div>

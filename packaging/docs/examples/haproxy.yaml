@@ -1,24 +1,19 @@
 # haproxy runs on every node. The addresses are spread over the nodes where it is healthy.
 # haproxy must be able to bind an address that its node lacks: set net.ipv4.ip_nonlocal_bind=1.
 
-resources:
-  fence:
-    agent: stonith:fence_virsh
-    parameters:
-      ip: hypervisor.example.com
-      username: root
-      identity_file: /etc/muster/fence.key
-      pcmk_host_map: node1:vm1;node2:vm2;node3:vm3
+# With --prune, this file leaves fencing, alerts, rights and the cluster's settings alone.
+scope: services
 
+resources:
   haproxy-clone:
-    meta:
-      interleave: true
+    meta: {interleave: true}
     clone:
       haproxy:
         agent: systemd:haproxy
         meta:
           # Each node asks its own instance once a second. Without a check, one that hangs or answers with errors goes unnoticed.
           health-check: http://localhost/
+          # It is restarted after a minute without any answer. To change that, set health-check-restart to a time or to never.
           # At its third failure on a node, it leaves that node if another one can run it.
           move-after-failures: 3
           failure-timeout: 10min
@@ -27,10 +22,10 @@ resources:
           - {name: start, timeout: 100s}
           - {name: stop, timeout: 100s}
 
+  # The addresses spread over the nodes, and each leaves a node that fails the check or has lost its network.
   address-web:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.80, cidr_netmask: 24}
-    # An address leaves a node that has lost its network.
     meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
   address-api:
     agent: ocf:heartbeat:IPaddr2
@@ -41,13 +36,13 @@ resources:
     parameters: {ip: 192.0.2.82, cidr_netmask: 24}
     meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
 
-# A constraint on a tag is a constraint on each of its resources.
 tags:
+  # A constraint on a tag is a constraint on each of its resources.
   addresses: [address-web, address-api, address-admin]
 
 constraints:
   colocation:
     - {resource: addresses, with: haproxy-clone}
   order:
-    # The addresses leave a node before its haproxy stops. They do not wait for haproxy's start on another node.
+    # The addresses leave a node before the service stops there. They do not wait for its start on another node.
     - {first: addresses, first-action: stop, then: haproxy-clone, then-action: stop, kind: Optional, symmetrical: false}

@@ -1,5 +1,8 @@
 # An NFS server whose disk DRBD mirrors between two nodes. Prepare DRBD first: 'muster help file-server'.
 
+# With --prune, this file leaves fencing, alerts, rights and the cluster's settings alone.
+scope: services
+
 resources:
   drbd-clone:
     meta: {promotable: true, promoted-max: 1, clone-max: 2, notify: true}
@@ -18,15 +21,16 @@ resources:
           - {name: demote, timeout: 90s}
           - {name: notify, timeout: 90s}
 
-  # The address comes last and goes first, so that clients wait instead of getting errors.
+  # The members of a group run on one node, start in this order, and stop in reverse.
+  # An address comes last and goes first, so that clients wait instead of getting errors.
   file-server:
     group:
       file-system:
         agent: ocf:heartbeat:Filesystem
         parameters: {device: /dev/drbd0, directory: /srv/drbd, fstype: ext4}
+      # The clients' locks move with the data. Delete nfs_server_scope if resource-agents is older than 4.10.
       nfs-server:
         agent: ocf:heartbeat:nfsserver
-        # The clients' locks move with the data. Delete nfs_server_scope if resource-agents is older than 4.10.
         parameters: {nfs_shared_infodir: /srv/drbd/info, nfs_server_scope: file-server}
       nfs-export:
         agent: ocf:heartbeat:exportfs
@@ -36,11 +40,12 @@ resources:
         parameters: {ip: 192.0.2.20, cidr_netmask: 24}
 
 tags:
+  # A constraint on a tag is a constraint on each of its resources.
   on-drbd: [drbd-clone, file-server]
 
 constraints:
   location:
-    # Further nodes only vote, and need neither DRBD nor NFS.
+    # Further nodes need neither the storage nor the service.
     - {resource: on-drbd, rule: "#uname ne node1 and #uname ne node2", score: -INFINITY, resource-discovery: never}
   colocation:
     - {resource: file-server, with: drbd-clone, with-role: Promoted}

@@ -45,6 +45,10 @@ const ANSWERS: Record<string, (input: never) => unknown> = {
   settings: () => describeConfiguration(cluster.cib, cluster.env.agents),
   agent: async (name) =>
     ((await describeAgent(cluster.env.agents, name)) as { value: unknown }).value,
+  apply: async (call: { text: string }) => {
+    applied.push(call);
+    return { applied: false, ...(await cluster.plan(call.text, { force: true })).plan };
+  },
   agents: () => [`ocf:test:${MARKUP}`, `stonith:${MARKUP}`],
   export: () => ({ text: "resources: {}\n", leftOut: ["node1: standby=on", "note=two\nlines"] }),
   properties: () => describeProperties(cluster.env),
@@ -58,6 +62,7 @@ const ANSWERS: Record<string, (input: never) => unknown> = {
 
 let facts: Facts;
 let commands: { argv: string[]; dryRun: boolean }[];
+let applied: object[];
 let prediction: object | null;
 let app: ReturnType<typeof pcsdApp>;
 
@@ -69,6 +74,7 @@ beforeEach(() => {
     resources: [resource({ parents: ["shop"] }), resource({ id: "odd" })],
   };
   commands = [];
+  applied = [];
   prediction = null;
   world.follow = async function* () {
     yield JSON.stringify(judge(facts));
@@ -114,6 +120,27 @@ async function send(form: string, edits: Record<string, string>): Promise<string
   await visit(`/ui/forms/${name}/dry-run?${query}`, { ...fields, ...edits });
   return commands[0]?.argv.join(" ");
 }
+
+test("a service is added by the example's file, as its dry run has shown it", async () => {
+  const fields = { unit: "wiki", address: "10.0.0.8", data: "nfs", directory: "/srv/wiki" };
+  const incomplete = await visit("/ui/forms/service/dry-run", fields);
+  expect([incomplete.status, applied]).toEqual([400, []]);
+  expect(incomplete.html).toMatch(/needs more words.*value="\/srv\/wiki"/s);
+  const whole = { ...fields, device: "nas:/wiki" };
+  const { html } = await visit("/ui/forms/service/dry-run", whole);
+  expect(html).toContain("muster example service unit=wiki address=10.0.0.8 data=nfs");
+  const hidden = [...html.matchAll(/type="hidden" name="(\w+)" value="([^"]*)"/g)];
+  const agreed = Object.fromEntries(hidden.map(([, name, value]) => [name, value]));
+  expect((await visit("/ui/forms/service/do", agreed)).status).toBe(200);
+  const text = expect.stringContaining("agent: systemd:wiki");
+  expect(applied).toMatchObject([
+    { text, dryRun: true },
+    { text, dryRun: false, ifVersion: agreed["version"], force: false },
+  ]);
+  expect((await visit("/ui/forms/service/dry-run", { ...whole, unit: "odd" })).html).toContain(
+    "already has odd",
+  );
+});
 
 const VIEWS = [
   "/ui/configuration",

@@ -29,7 +29,7 @@ const SECRETS = {
 };
 
 test.each([
-  ["haproxy", example("haproxy")],
+  ["haproxy", example("haproxy").replace("resources:", `$&\n  ${FENCE}`)],
   ["pgsql", example("database")],
   ["database", example("postgresql").replace("resources:", `$&\n  ${FENCE}`)],
   ["file-server", example("nfs").replace("resources:", `$&\n  ${FENCE}`)],

@@ -1,0 +1,67 @@
+/** Adds a whole service, by the file that `muster example service` prints for the same words. */
+import { type Result, shell } from "../../base/mod.ts";
+import { Applied, ApplyRequest, Problem } from "../../status/mod.ts";
+import { DoneView, FileDryRunView } from "../../web/mod.ts";
+import { query } from "../requests/query.ts";
+import type { WebRequest } from "../requests/request.ts";
+import { overviewOf, show } from "./page.tsx";
+
+type Words = ReadonlyMap<string, string>;
+
+const CORRECT = "Correct the form, and try again.";
+
+/** `version` comes back from the dry run, once the administrator has agreed to it. Throws what is refused. */
+export async function servicePage(
+  request: WebRequest,
+  words: Words,
+  version: string,
+): Promise<Response> {
+  const { text, warnings } = await fileFor(request, words);
+  const command = shell`muster example service ${[...words].map((pair) => pair.join("="))}`;
+  const [dryRun, sinceMs] = [version === "", request.nowMs()];
+  if (!dryRun) request.log.write("info", `${request.who.user} adds a service`);
+  const call = ApplyRequest.parse({ text, dryRun, ...(!dryRun && { ifVersion: version }) });
+  const plan = Applied.parse(
+    JSON.parse(await query(request, "apply", { ...call, mayGrant: false })),
+  );
+  if (plan.refusal !== null) throw new Problem(422, "request", plan.refusal, CORRECT);
+  if (dryRun)
+    return show(
+      request,
+      <FileDryRunView
+        {...{ command, text }}
+        warnings={[...warnings, ...plan.warnings.map(({ message }) => message)]}
+        forecast={plan.forecast}
+        action="/ui/forms/service/do"
+        fields={{ ...Object.fromEntries(words), version: plan.version }}
+      />,
+    );
+  const live = { overview: overviewOf(request), eventId: request.feeds.of(request.who).lastId };
+  const outcome = { output: "", messages: "", prediction: null };
+  return show(request, <DoneView {...{ command, outcome, sinceMs }} />, 200, live);
+}
+
+async function fileFor(
+  request: WebRequest,
+  words: Words,
+): Promise<{ text: string; warnings: string[] }> {
+  const { exampleIds, readWishes, serviceExample } = await import("../../config-file/mod.ts");
+  const { nodes, resources } = overviewOf(request);
+  const members = nodes.filter(({ type }) => type === "member").map(({ name }) => name);
+  const example = required(
+    serviceExample(words, required(readWishes(words)), {
+      nodes: words.get("nodes")?.split(/[\s,]+/) ?? members,
+      agents: resources.map(({ agent }) => agent),
+    }),
+  );
+  const ids = resources.flatMap(({ id, parents }) => [id, ...parents]);
+  const taken = exampleIds(example.text).filter((id) => ids.includes(id));
+  if (taken.length === 0) return example;
+  const next = "Edit that service, or delete it first.";
+  throw new Problem(409, "request", `The cluster already has ${taken.join(", ")}`, next);
+}
+
+function required<T>(result: Result<T>): T {
+  if (result.ok) return result.value;
+  throw new Problem(400, "request", result.error, CORRECT);
+}

@@ -1,0 +1,53 @@
+/** The words that all examples take. */
+import { z } from "zod";
+import { err, ok, type Result } from "../../base/mod.ts";
+import { parseCheckTarget } from "../../cib/mod.ts";
+
+/** The words `KEY=VALUE` after an example's name. */
+export type Words = ReadonlyMap<string, string>;
+
+/** The parameters of IPaddr2. Without a length or an interface, the agent goes by the node's routes. */
+export interface Address {
+  ip: string;
+  cidr_netmask?: number;
+  nic?: string;
+}
+
+export interface Wishes {
+  addresses: Address[];
+  /** Is put before each id, for a second service of this kind. */
+  prefix: string | undefined;
+  check: string | undefined;
+  /** The resources start on another node before a lost one is fenced. */
+  isFast: boolean;
+}
+
+export function readWishes(words: Words): Result<Wishes> {
+  const addresses: Address[] = [];
+  for (const text of words.get("address")?.split(",") ?? []) {
+    const address = parseAddress(text.trim());
+    if (address === null)
+      return err(
+        `'${text}' is not an address such as 192.0.2.10, 192.0.2.10/24 or 192.0.2.10/24@eth1`,
+      );
+    addresses.push(address);
+  }
+  const [prefix, check, failover = "safe"] = ["prefix", "check", "failover"].map((key) =>
+    words.get(key),
+  );
+  if (prefix !== undefined && !/^[a-z_][\w.-]*$/i.test(prefix))
+    return err("a prefix begins with a letter, and has only letters, digits, '-', '_' and '.'");
+  const target = check === undefined ? null : parseCheckTarget(check);
+  if (target?.ok === false) return err(`the check ${target.error}`);
+  if (failover !== "safe" && failover !== "fast")
+    return err(`failover is 'safe' or 'fast', not '${failover}'`);
+  return ok({ addresses, prefix, check, isFast: failover === "fast" });
+}
+
+function parseAddress(text: string): Address | null {
+  const [, ip = "", length, nic] = /^([^/@]+)(?:\/(\d+))?(?:@([\w.:-]+))?$/.exec(text) ?? [];
+  const isV6 = ip.includes(":");
+  const isValid = (isV6 ? z.ipv6() : z.ipv4()).safeParse(ip.split("%")[0]).success;
+  if (!isValid || Number(length) > (isV6 ? 128 : 32)) return null;
+  return { ip, ...(length && { cidr_netmask: Number(length) }), ...(nic && { nic }) };
+}
