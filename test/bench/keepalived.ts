@@ -10,10 +10,10 @@ import {
   example,
   holder,
   init,
+  keepalivedConf,
   NODES,
   nowS,
   rootWithKeepalived,
-  VIP,
 } from "../lab/web-service/site.ts";
 import { median } from "./median.ts";
 
@@ -63,30 +63,6 @@ const FAULTS: Record<string, Fault> = {
     repair: (node) => [lab("kill", node), lab("boot", node)],
   },
 };
-
-const keepalivedConf = (priority: number): string => `global_defs {
-  script_user nobody
-  enable_script_security
-}
-vrrp_script web {
-  script "/usr/bin/curl -fs -m 1 -o /dev/null http://127.0.0.1/"
-  interval 2
-  fall 2
-  rise 2
-}
-vrrp_instance web {
-  state BACKUP
-  nopreempt
-  interface eth0
-  virtual_router_id 51
-  priority ${priority}
-  virtual_ipaddress {
-    ${VIP}/24
-  }
-  track_script {
-    web
-  }
-}`;
 
 /** After a request for /break, a haproxy answers 503 until /mend or its restart. */
 const BREAKABLE = `sed -i '/bind/a\\

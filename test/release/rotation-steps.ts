@@ -62,7 +62,7 @@ const OF_CLUSTERS: Step[] = [
     "health local reloads stacked-interface slow-start dead-back-end power-cut follow-check",
   ),
   given(`EARLIER_DEB=${LAST_DEB}`, inLab("watchdog-upgrade", "watchdog-life local upgrade")),
-  ...["database-faults", "database-life", "galera", "openstack"].map(ours),
+  ...["database-faults", "database-life", "galera", "openstack", "own-application"].map(ours),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
   inLab("check", "check local mistakes failures pair guides size others"),
   ...["sbd", "quorum-device", "sites", "moments", "commands", "edges", "signals"].map(ours),
@@ -120,8 +120,10 @@ const UNDER_LOAD_OR_EMULATED: Step[] = [
   inLab("pager-busy", "pager routine 60 --busy"),
   inLab("health-control", "health-control local"),
   inLab("health-busy", "health local busy-cores"),
-  ...["two-nodes", "load", "hammer"].map(ours),
-  ...["softdog", "sbd-watchdog", "bonds", "file-server", "libraries/gfs2"].map(emulated),
+  ...["two-nodes", "stateless", "load", "hammer"].map(ours),
+  ...["softdog", "sbd-watchdog", "bonds", "file-server", "own-storage", "libraries/gfs2"].map(
+    emulated,
+  ),
   fromOutside(
     {
       name: "processors",

@@ -10,7 +10,8 @@ const TIMEOUT = "timeout: 300s";
 /** The group's members get the timeouts that their agents advise, unless the file has operations. */
 const OPERATIONS = `[{name: monitor, interval: 300s, ${TIMEOUT}}, {name: start, ${TIMEOUT}}, {name: stop, ${TIMEOUT}}]`;
 /** Emulated, a monitor every ten seconds would take all the processor's time. */
-const SLOWER = `sed -i -E 's/interval: 1([01])s/interval: 6\\1s/; s/timeout: [0-9]+s/${TIMEOUT}/; s/^( +)agent: ocf:heartbeat:.*/&\\n\\1operations: ${OPERATIONS}/' nfs.yaml`;
+export const slower = (file: string): string =>
+  `sed -i -E 's/interval: 1([01])s/interval: 6\\1s/; s/timeout: [0-9]+s/${TIMEOUT}/; s/^( +)agent: ocf:heartbeat:.*/&\\n\\1operations: ${OPERATIONS}/' ${file}`;
 
 const commandsOf = (section: number): string[] =>
   stepsOf(PAGE).flatMap(({ heading, command }) =>
@@ -19,7 +20,8 @@ const commandsOf = (section: number): string[] =>
 
 export const INSTALLATION = commandsOf(1)[0]!;
 
-export async function followGuide({ nodes, client }: Site): Promise<void> {
+/** Steps 1 and 2, after which DRBD has a file system. */
+export async function prepareMirror({ nodes }: Site): Promise<void> {
   await Promise.all(
     nodes.map(async (node) => {
       await node.must(`cat >/etc/drbd.d/r0.res <<'END'\n${RESOURCE}\nEND`);
@@ -30,8 +32,16 @@ export async function followGuide({ nodes, client }: Site): Promise<void> {
   const [node1] = nodes;
   await node1.must(waitFor("drbdadm cstate r0 | grep -x Connected"));
   for (const command of commandsOf(2)) await node1.must(command);
+}
+
+export async function followGuide(site: Site): Promise<void> {
+  const {
+    nodes: [node1],
+    client,
+  } = site;
+  await prepareMirror(site);
   const [example, apply, check] = commandsOf(3);
-  await node1.must(`cd; ${example} && ${SLOWER}`);
+  await node1.must(`cd; ${example} && ${slower("nfs.yaml")}`);
   await node1.must(`cd; ${apply} --yes`);
   console.log((await node1.run(`${check} --timeout 300`)).out);
   await client.must("mount -t nfs4 192.0.2.20:/ /mnt");

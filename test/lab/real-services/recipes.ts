@@ -1,8 +1,7 @@
 /** Each service as its guide sets it up, behind an address of its own called NAME-ip. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { $ } from "bun";
 import { must, on, peek } from "../machines.ts";
 import { holderOf } from "../services.ts";
+import { shareDisk } from "../shared-disk.ts";
 
 export interface Service {
   name: string;
@@ -59,23 +58,10 @@ function onSharedDisk(
       `resource group add ${group} ${name}-disk ${name} ${name}-ip`,
     ],
     async prepare(nodes) {
-      const entry = `b /dev/${name} 600 - - - ${await loopDevice()}`;
-      const file = `/etc/tmpfiles.d/${name}-disk.conf`;
-      for (const node of nodes)
-        must(node, `echo ${entry} >${file}; systemd-tmpfiles --create ${file}`);
+      await shareDisk(nodes, `/dev/${name}`);
       must("node1", `mount /dev/${name} /srv/${name} && ${fill} && umount /srv/${name}`);
     },
   };
-}
-
-/** MAJOR:MINOR of an empty file system that lasts as long as this program. */
-async function loopDevice(): Promise<string> {
-  const folder = mkdtempSync("/var/tmp/muster-disk-");
-  await $`truncate -s 512M ${folder}/image && mkfs.ext4 -q ${folder}/image`;
-  const device = (await $`losetup --find --show ${folder}/image`.text()).trim();
-  rmSync(folder, { recursive: true });
-  process.on("exit", () => Bun.spawnSync(["losetup", "--detach", device]));
-  return (await $`losetup -nO MAJ:MIN ${device}`.text()).trim();
 }
 
 const PG_ADDRESS = "10.77.0.100";

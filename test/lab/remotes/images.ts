@@ -20,7 +20,7 @@ const UNUSED = [
 ];
 
 /** The machines' own disks are overlays, which cannot carry another; nor have they cgroup controllers. */
-const PODMAN_SETTINGS = `
+export const PODMAN_SETTINGS = `
 printf '[storage]\\ndriver="overlay"\\nrunroot="/run/containers/storage"\\ngraphroot="/lab/store-%s"\\n' $(hostname) >/etc/containers/storage.conf
 printf '[storage.options]\\nadditionalimagestores=["/lab/images"]\\n' >>/etc/containers/storage.conf
 printf '[containers]\\ncgroups="disabled"\\nkeyring=false\\ndefault_sysctls=[]\\ndefault_ulimits=[]\\n' >/etc/containers/containers.conf

@@ -23,6 +23,30 @@ export function rootWithKeepalived(): string {
   return ROOT;
 }
 
+export const keepalivedConf = (priority: number): string => `global_defs {
+  script_user nobody
+  enable_script_security
+}
+vrrp_script web {
+  script "/usr/bin/curl -fs -m 1 -o /dev/null http://127.0.0.1/"
+  interval 2
+  fall 2
+  rise 2
+}
+vrrp_instance web {
+  state BACKUP
+  nopreempt
+  interface eth0
+  virtual_router_id 51
+  priority ${priority}
+  virtual_ipaddress {
+    ${VIP}/24
+  }
+  track_script {
+    web
+  }
+}`;
+
 /** As in install.md, with two networks and a fence device. */
 export function init(): void {
   everywhere("echo hacluster:lab | chpasswd; systemctl start pcsd");
