@@ -115,6 +115,7 @@ const EXAMPLES: Step[] = [
   inLab("guides", "manual local three-nodes two-nodes"),
   inLab("init", "init local"),
   inLab("database", "database local database"),
+  inLab("own-database", "own-application local database"),
   inLab("rolling", "rolling"),
 ];
 
