@@ -39,7 +39,7 @@ async function formPart(name: string, verb: string, form: Form): Promise<string[
 async function commandParts(): Promise<string> {
   const blocks: string[] = [];
   for (const [name, declared] of await ownCommands()) {
-    blocks.push(`## muster ${name}`, `It ${commands[name]!.summary}.`, ...prose(declared.about));
+    blocks.push(`### muster ${name}`, `It ${commands[name]!.summary}.`, ...prose(declared.about));
     for (const [verb, form] of visibleForms(declared))
       blocks.push(...(await formPart(name, verb, form)));
     const codes = Object.entries(declared.exitCodes).map(

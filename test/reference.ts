@@ -15,6 +15,7 @@ import {
 import { nodeEndpoints } from "../internal/node/mod.ts";
 import { RING_REQUESTS } from "../internal/ring/requests.ts";
 import { CORRECTIONS } from "../internal/scheduler/mod.ts";
+import { findingLists } from "./checks.ts";
 import { COMMAND_PARTS } from "./command-reference.ts";
 
 const root = join(import.meta.dir, "..");
@@ -73,7 +74,7 @@ function limitTables(): string {
       const rows = entries
         .filter(([key]) => !INNER_LIMITS.has(key))
         .map(([key, text]) => [code(key), amount(Limits[key as keyof typeof Limits]), text]);
-      return `## ${topic}\n\n${table(["limit", "value", "meaning"], rows)}`;
+      return `### ${topic}\n\n${table(["limit", "value", "meaning"], rows)}`;
     })
     .join("\n");
 }
@@ -124,6 +125,7 @@ export function generatedParts(): Record<string, string> {
       OWN_META.map((meta: KnownOption) => [code(meta.name), meta.default ?? "none", meta.short]),
     ),
     ...COMMAND_PARTS,
+    findings: findingLists(),
     limits: limitTables(),
     corrections: correctionLists(),
     pcsd: byRight("routes", rightsOf(pcsdRoutes)),

@@ -32,17 +32,33 @@ export async function help(words: string[]): Promise<number> {
 export function pageAbout(asked: string): string | undefined {
   const topic = asked.replaceAll(" ", "-");
   if (Object.hasOwn(PAGES, topic)) return PAGES[topic];
-  if (Object.hasOwn(ALIASES, topic)) return PAGES[ALIASES[topic]!];
+  if (Object.hasOwn(ALIASES, topic)) return partOf(ALIASES[topic]!);
   if (/^l\d+$/.test(topic)) return knownLimit(topic.toUpperCase());
   const near = Object.keys(PAGES).filter((name) => name.split("-").includes(topic));
   return near.length === 1 ? PAGES[near[0]!] : undefined;
+}
+
+/** A whole page, or with `PAGE#ANCHOR` one of its main sections. */
+function partOf(place: string): string | undefined {
+  const [page = "", anchor] = place.split("#");
+  if (anchor === undefined) return PAGES[page];
+  return PAGES[page]?.split(/^(?=## )/m).find((section) => anchorOf(section) === anchor);
+}
+
+/** As a link names the first heading of a text. */
+function anchorOf(section: string): string {
+  const heading = /^#+ (.*)/.exec(section)?.[1] ?? "";
+  return heading
+    .toLowerCase()
+    .replace(/[^\w -]/g, "")
+    .replaceAll(" ", "-");
 }
 
 /** The known limit with a number such as L2. Each stands on the page of its feature. */
 function knownLimit(number: string): string | undefined {
   return Object.values(PAGES)
     .flatMap((page) => page.split(/^(?=##+ )/m))
-    .find((entry) => entry.startsWith(`### ${number}. `));
+    .find((entry) => entry.replace(/^#+ /, "").startsWith(`${number}. `));
 }
 
 /** A link to another page becomes the command that prints it; a link within the page, its text. */
@@ -120,6 +136,8 @@ ${aliases()}`;
 
 function aliases(): string {
   return Object.entries(ALIASES)
-    .map(([name, page]) => row(name, `The same as ${page}`))
+    .map(([name, page]) =>
+      row(name, page.includes("#") ? `A part of ${page.split("#")[0]}` : `The same as ${page}`),
+    )
     .join("");
 }

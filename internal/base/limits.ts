@@ -1,6 +1,6 @@
 /**
  * Every bound of the program that is not a protocol constant, in one place.
- * `bun test/reference.ts` writes the manual's limits.md from the values and comments here.
+ * `bun test/reference.ts` writes the limits in files-and-environment.md from the values and comments here.
  * It leaves out those that `INNER_LIMITS` names there.
  */
 export const Limits = {

@@ -129,9 +129,9 @@ export function shownFiles(guide: string): { path: string; text: string }[] {
   return [...blocks].map(([, text, path]) => ({ path: path!, text: text! }));
 }
 
-/** Runs the guide's commands in order, and returns the faults. MUSTER_TRANSCRIPT=1 prints all output. */
+/** Runs the guide's commands in order, up to its reference, and returns the faults. MUSTER_TRANSCRIPT=1 prints all output. */
 export async function follow(guide: string, place: Place, plan: Plan = {}): Promise<string[]> {
-  const steps = stepsOf(pageOf(guide)).filter(
+  const steps = stepsOf(pageOf(guide).split(/^## Reference: /m)[0]!).filter(
     ({ heading }) => plan.sections?.test(heading) ?? true,
   );
   const rules = Object.entries(plan.rules ?? {});

@@ -9,7 +9,7 @@ import { addHardware, DISKS } from "./sbd/hardware.ts";
 import { rest } from "./services.ts";
 
 const SITE = "https://node1:2224";
-/** The differences that api-reference.md tells. */
+/** The differences that api.md tells. */
 const TOLD = /^ha_cluster_(corosync_rings|pacemaker_maintenance_mode_enabled)|clone="pair-clone"/;
 /** The lab has no DRBD: both sides read this in the place of its tool's output. */
 const DRBD = `[{"name":"r0","role":"Primary","devices":[{"volume":0,"disk-state":"UpToDate","quorum":true,"read":1,"written":2,

@@ -566,7 +566,7 @@ describe("the examples", () => {
   );
 
   test("the manual's file with every section is accepted", async () => {
-    const guide = readFileSync(join(folder, "../config-format.md"), "utf8");
+    const guide = readFileSync(join(folder, "../config-file.md"), "utf8");
     const { plan } = await new MemoryCluster().apply(/```yaml\n(scope:.*?)```/s.exec(guide)![1]!);
     expect(plan.warnings).toEqual([]);
   });

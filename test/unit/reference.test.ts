@@ -42,7 +42,7 @@ test("every file that opens a socket to others is listed", () => {
     "cmd/sandbox/up.ts",
     "internal/host/sockets/any-address.ts",
   ];
-  const listed = read(join(MANUAL, "routes.md")).match(/(?<=\| `)[\w/-]+\.ts(?=` \|$)/gm) ?? [];
+  const listed = read(join(MANUAL, "security.md")).match(/(?<=\| `)[\w/-]+\.ts(?=` \|$)/gm) ?? [];
   const files = [...new Bun.Glob("{cmd,internal,agents}/**/*.ts").scanSync(root)];
   const opening = files.filter((file) =>
     /\b(Bun\.(listen|serve|udpSocket)|server\.listen|createSocket)[<(]/.test(

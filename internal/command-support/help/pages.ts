@@ -1,18 +1,14 @@
 import alerts from "../../../packaging/docs/alerts.md" with { type: "text" };
 import api from "../../../packaging/docs/api.md" with { type: "text" };
-import apiReference from "../../../packaging/docs/api-reference.md" with { type: "text" };
 import booth from "../../../packaging/docs/booth.md" with { type: "text" };
 import check from "../../../packaging/docs/check.md" with { type: "text" };
-import checks from "../../../packaging/docs/checks.md" with { type: "text" };
 import clusterOptions from "../../../packaging/docs/cluster-options.md" with { type: "text" };
 import comingFromPacemaker from "../../../packaging/docs/coming-from-pacemaker.md" with {
   type: "text",
 };
-import commandReference from "../../../packaging/docs/command-reference.md" with { type: "text" };
 import commands from "../../../packaging/docs/commands.md" with { type: "text" };
 import concepts from "../../../packaging/docs/concepts.md" with { type: "text" };
 import configFile from "../../../packaging/docs/config-file.md" with { type: "text" };
-import configFormat from "../../../packaging/docs/config-format.md" with { type: "text" };
 import database from "../../../packaging/docs/database.md" with { type: "text" };
 import differences from "../../../packaging/docs/differences.md" with { type: "text" };
 import dryRun from "../../../packaging/docs/dry-run.md" with { type: "text" };
@@ -27,11 +23,7 @@ import healthChecks from "../../../packaging/docs/health-checks.md" with { type:
 import incident from "../../../packaging/docs/incident.md" with { type: "text" };
 import install from "../../../packaging/docs/install.md" with { type: "text" };
 import knownLimits from "../../../packaging/docs/known-limits.md" with { type: "text" };
-import limits from "../../../packaging/docs/limits.md" with { type: "text" };
-import machine from "../../../packaging/docs/machine.md" with { type: "text" };
 import measurements from "../../../packaging/docs/measurements.md" with { type: "text" };
-import missing from "../../../packaging/docs/missing.md" with { type: "text" };
-import olderSyntax from "../../../packaging/docs/older-syntax.md" with { type: "text" };
 import openstack from "../../../packaging/docs/openstack.md" with { type: "text" };
 import operate from "../../../packaging/docs/operate.md" with { type: "text" };
 import operationsAndFencing from "../../../packaging/docs/operations-and-fencing.md" with {
@@ -39,24 +31,19 @@ import operationsAndFencing from "../../../packaging/docs/operations-and-fencing
 };
 import ownApplication from "../../../packaging/docs/own-application.md" with { type: "text" };
 import packages from "../../../packaging/docs/packages.md" with { type: "text" };
-import platforms from "../../../packaging/docs/platforms.md" with { type: "text" };
-import quorumDevice from "../../../packaging/docs/quorum-device.md" with { type: "text" };
-import remoteLimits from "../../../packaging/docs/remote-limits.md" with { type: "text" };
 import remoteNodes from "../../../packaging/docs/remote-nodes.md" with { type: "text" };
 import remoteReference from "../../../packaging/docs/remote-reference.md" with { type: "text" };
-import reports from "../../../packaging/docs/reports.md" with { type: "text" };
 import ring from "../../../packaging/docs/ring.md" with { type: "text" };
-import routes from "../../../packaging/docs/routes.md" with { type: "text" };
 import sandbox from "../../../packaging/docs/sandbox.md" with { type: "text" };
 import sbd from "../../../packaging/docs/sbd.md" with { type: "text" };
 import security from "../../../packaging/docs/security.md" with { type: "text" };
 import sharedFileSystems from "../../../packaging/docs/shared-file-systems.md" with {
   type: "text",
 };
+import status from "../../../packaging/docs/status.md" with { type: "text" };
 import troubleshooting from "../../../packaging/docs/troubleshooting.md" with { type: "text" };
 import twoNodes from "../../../packaging/docs/two-nodes.md" with { type: "text" };
 import upgrade from "../../../packaging/docs/upgrade.md" with { type: "text" };
-import upgradeEarlier from "../../../packaging/docs/upgrade-earlier.md" with { type: "text" };
 import withPcs from "../../../packaging/docs/with-pcs.md" with { type: "text" };
 
 /** The guides by topic, in the order in which a newcomer needs them. */
@@ -77,6 +64,7 @@ export const GUIDES: Record<string, string> = {
   "shared-file-systems": sharedFileSystems,
   booth,
   operate,
+  status,
   troubleshooting,
   check,
   "dry-run": dryRun,
@@ -87,40 +75,26 @@ export const GUIDES: Record<string, string> = {
   security,
   "coming-from-pacemaker": comingFromPacemaker,
   upgrade,
-  "upgrade-earlier": upgradeEarlier,
 };
 
 export const REFERENCE: Record<string, string> = {
   "known-limits": knownLimits,
   measurements,
   commands,
-  "command-reference": commandReference,
   "with-pcs": withPcs,
   "cluster-options": clusterOptions,
-  "config-format": configFormat,
-  checks,
-  reports,
-  "api-reference": apiReference,
   "operations-and-fencing": operationsAndFencing,
   ring,
-  "quorum-device": quorumDevice,
   sbd,
   "remote-reference": remoteReference,
-  "remote-limits": remoteLimits,
-  machine,
   packages,
-  platforms,
   "files-and-environment": filesAndEnvironment,
-  routes,
-  limits,
-  "older-syntax": olderSyntax,
   differences,
-  missing,
 };
 
 export const PAGES: Record<string, string> = { ...GUIDES, ...REFERENCE };
 
-/** Other names for topics. A name that `muster help` has once accepted must keep working. */
+/** Other names for a page, or for a section of one. A name that `muster help` has once accepted must keep working. */
 export const ALIASES: Record<string, string> = {
   bundles: "remote-nodes",
   defaults: "files-and-environment",
@@ -138,4 +112,25 @@ export const ALIASES: Record<string, string> = {
   pgsql: "database",
   remote: "remote-nodes",
   watchdog: "sbd",
+  reports: "incident#reference-incident-reports",
+  checks: "check#reference-the-findings",
+  "config-format": "config-file#reference-the-format-of-the-file",
+  "api-reference": "api#reference-page-api-and-metrics",
+  "upgrade-earlier": "upgrade#reference-upgrades-from-before-030",
+  "remote-limits": "remote-reference#known-limits",
+  "quorum-device": "two-nodes#reference-the-quorum-device",
+  missing: "known-limits#what-is-not-there-yet",
+  "older-syntax": "commands#scripts-and-guides-for-older-releases",
+  "command-reference": "commands#reference-musters-own-commands",
+  platforms: "packages#platforms",
+  routes: "security#reference-routes-and-rights",
+  machine: "files-and-environment#a-node-and-its-machine",
+  limits: "files-and-environment#limits-of-size-and-time",
+  command: "commands#reference-musters-own-commands",
+  device: "two-nodes#reference-the-quorum-device",
+  earlier: "upgrade#reference-upgrades-from-before-030",
+  format: "config-file#reference-the-format-of-the-file",
+  older: "commands#scripts-and-guides-for-older-releases",
+  quorum: "two-nodes#reference-the-quorum-device",
+  syntax: "commands#scripts-and-guides-for-older-releases",
 };

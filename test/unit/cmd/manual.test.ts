@@ -93,7 +93,9 @@ test("every topic name of an earlier release still finds a page", () => {
   const names = `api booth cluster cluster-options defaults differences environment fencing files
     files-and-environment foresee incident install machine missing mistakes nodes operate operations
     operations-and-fencing options overview packages remote remote-nodes ring sandbox security
-    upgrade watchdog`.split(/\s+/);
+    upgrade watchdog reports checks config-format api-reference upgrade-earlier remote-limits quorum-device missing older-syntax command-reference platforms routes machine limits command device earlier format older quorum syntax`.split(
+    /\s+/,
+  );
   expect(names.filter((name) => pageAbout(name) === undefined)).toEqual([]);
   expect(pageAbout("foresee")).toStartWith("# Dry run and explain");
   expect(pageAbout("remote")).toStartWith("# Remote nodes, guests and bundles\n");
@@ -104,8 +106,8 @@ test.each([
   [[], /^0 muster: .*Own commands.* install +Install a cluster/s],
   [["install"], /^0 # Install a cluster.*`muster help operate`/s],
   [["Fencing"], /^0 # Fencing.*\(`muster help L4`\)/s],
-  [["L4"], /^0 ### L4\. In a pair[^#]*$/],
-  [["limits"], /^0 # Limits[^<]*$/],
+  [["L4"], /^0 #+ L4\. In a pair[^#]*$/],
+  [["limits"], /^0 ## Limits of size[^<]*$/],
   [["crm_mon"], /^0 .*muster crm_mon --help/s],
   [[], /^ {2}foresee +The same as dry-run$/m],
   [["quorum", "unblock"], /^0 These topics.* troubleshooting /s],
