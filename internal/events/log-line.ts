@@ -86,7 +86,10 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
     path === null ? say(kind, { run }) : say("transition-saved", { run, path }),
   ],
   "action-initiated": ({ kind, task, key, node }) => ["info", say(kind, { task, key, node })],
-  "transition-ended": ({ kind, withheld: _, ...values }) => ["notice", say(kind, values)],
+  "transition-ended": ({ kind, run, done, failed, total, outcome }) => [
+    "notice",
+    say(kind, { run, done, failed, total, outcome }),
+  ],
   "ran-twice": ({ resource, nodes }) => [
     "error",
     say("active-twice", { resource, nodes: allOf(nodes) }),
