@@ -11,7 +11,7 @@ import { shareDisk } from "./shared-disk.ts";
 import { everywhere, init, NET, NODES } from "./web-service/site.ts";
 
 const PACKAGES =
-  "resource-agents mariadb-server nginx podman crun netavark nftables busybox-static psmisc curl python3";
+  "resource-agents mariadb-server nginx podman crun netavark nftables busybox-static e2fsprogs psmisc curl python3";
 const LIMIT_S = 300;
 const FINDING = "data-stays-behind";
 let root = "";

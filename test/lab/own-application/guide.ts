@@ -11,7 +11,8 @@ export const SHOP = {
 
 /** The commands of a section, which ask no question. */
 export function commandsOf(section: string): string[] {
-  return stepsOf(PAGE)
+  // A comment in a shown file would pass for a heading.
+  return stepsOf(PAGE.replace(/^```.*?^```/gms, ""))
     .filter(({ heading }) => heading === section)
     .map(({ command }) => command.replace(/^muster apply .*/, "$& --yes"));
 }

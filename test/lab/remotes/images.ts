@@ -23,7 +23,7 @@ const UNUSED = [
 export const PODMAN_SETTINGS = `
 printf '[storage]\\ndriver="overlay"\\nrunroot="/run/containers/storage"\\ngraphroot="/lab/store-%s"\\n' $(hostname) >/etc/containers/storage.conf
 printf '[storage.options]\\nadditionalimagestores=["/lab/images"]\\n' >>/etc/containers/storage.conf
-printf '[containers]\\ncgroups="disabled"\\nkeyring=false\\ndefault_sysctls=[]\\ndefault_ulimits=[]\\n' >/etc/containers/containers.conf
+printf '[containers]\\ncgroups="disabled"\\nkeyring=false\\npids_limit=0\\ndefault_sysctls=[]\\ndefault_ulimits=[]\\n' >/etc/containers/containers.conf
 `;
 
 const DOCKER_SETTINGS = `set -e
