@@ -29,9 +29,9 @@ interface WrittenFile {
 const LOCAL = /^(ext[234]|xfs|btrfs|zfs|f2fs|jfs|bcachefs|overlay)$/;
 /** Logs, caches and temporary files. */
 const DISPENSABLE =
-  /\/\.?(logs?|cache|te?mp|run|lock|spool\/squid)(\/|$)|[._-](log(\.\d+)?|out|pid|lock|lck|tmp)$/i;
+  /\/\.?(logs?|cache|te?mp|run|lock|spool\/squid)(\/|$)|[._-](log(\.\d+)?|out|err|run|pid|lock|lck|tmp)$/i;
 /** A container gets its host name, its secrets and its settings through mounts too. */
-const NO_VOLUME = /^\/(etc|dev|proc|sys)\//;
+const NO_VOLUME = /^\/((usr\/local\/)?etc|dev|proc|sys)\//;
 const MOST_FOLDERS = 20;
 
 export function parseMounts(mountinfo: string): Mount[] {
@@ -65,7 +65,10 @@ export function localFolders(
     );
   };
   const volumes = processes.flatMap(({ mounts }) => volumesOf(mounts, machine));
-  const declared = [...new Set([...watch.named, ...volumes])].filter(staysBehind);
+  // Whoever mounts a part of a folder has chosen what moves. Files that are open beside that part still count.
+  const declared = [...new Set([...watch.named, ...volumes])].filter(
+    (folder) => staysBehind(folder) && !watch.mounted.some((each) => isWithin(each, folder)),
+  );
   const written = processes
     .flatMap((process) => writtenBy(process, machine))
     .filter(({ path }) => !declared.some((folder) => isWithin(path, folder)) && staysBehind(path))

@@ -23,6 +23,12 @@ export interface DataWatch {
   hasOtherMounts: boolean;
 }
 
+/** Where these agents keep their database unless a parameter says otherwise. */
+const DEFAULT_FOLDERS = new Map([
+  ["ocf:heartbeat:mysql", "/var/lib/mysql"],
+  ["ocf:heartbeat:pgsql", "/var/lib/pgsql/data"],
+]);
+
 export const DATA_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "data-stays-behind",
@@ -95,7 +101,8 @@ export function dataWatchesOf(
     const { datadir, pgdata } = parametersOf(service);
     const units = resource.cls === "ocf" || isStorage(resource) ? [] : unitsOf(service);
     const isProgram = agent === "ocf:muster:process";
-    const named = [datadir, pgdata].flatMap((path) => (path?.startsWith("/") ? path : []));
+    const folder = datadir ?? pgdata ?? DEFAULT_FOLDERS.get(agent);
+    const named = folder?.startsWith("/") ? [folder] : [];
     const isHere = activeOn.some((each) => each === (node ?? each));
     if (!isHere || (!isProgram && units.length + named.length === 0)) return [];
     if (movingWith(service, all).length === 0) return [];

@@ -37,6 +37,8 @@ const Unit = z.object({
   sparesProcesses: z.boolean().optional(),
   /** The file from which a generator has made it. */
   source: z.string().optional(),
+  /** The setting by which a timer runs its job whenever it is started itself, such as `OnBootSec`. */
+  runsAtStart: z.string().optional(),
 });
 export type Unit = z.infer<typeof Unit>;
 

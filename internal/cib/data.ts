@@ -28,7 +28,8 @@ export function primitivesWithData(cib: Element): Element[] {
     if (clone && isTrue(usualNvpairs(clone, "meta_attributes").get("promotable"))) return true;
     if (isStorageType(type))
       return !usualParameters(primitive)["options"]?.split(",").includes("ro");
-    // A clone runs on both nodes anyway, as a cache may.
-    return clone === null && (isDatabaseType(type) || OTHERS.test(type));
+    // A cache may run on both nodes. The copies of another database would each have their own tables.
+    if (clone !== null) return isDatabaseType(type) && !/^(redis|valkey)/.test(type);
+    return isDatabaseType(type) || OTHERS.test(type);
   });
 }

@@ -543,6 +543,11 @@ export const ENGLISH_FINDINGS = {
     "Under load the operation could time out, which counts as a failure. If a stop times out, the node is fenced.",
   "timeout-tight.next": "Raise the timeout.",
   "timeout-tight.text": "The {task} of {id} took {took}, and its timeout is {timeout}",
+  "timer-repeats.effect":
+    "Each node that it moves to runs the job at once, although it is not due.",
+  "timer-repeats.next":
+    "Take that setting out, and give the times with OnCalendar= alone. On each of these nodes, run:",
+  "timer-repeats.text": "{unit} runs its job whenever it is started, because of its {setting}=",
   "unchecked.next":
     "A new check runs when the cluster is at rest. If this lasts, run muster check as root.",
   "unchecked.text": "{subject} has no current result of muster check yet",

@@ -157,10 +157,21 @@ test("a stateless cluster is well without data, and refuses a service with data"
     ...checkCluster(cluster),
   ]);
   expect(findings.map(({ id }) => id)).toEqual(["no-alert"]);
-  for (const line of [`unit=shop ${NFS}`, `unit=shop ${DRBD}`, "unit=mariadb data=none"]) {
+  for (const line of [
+    `unit=shop ${NFS}`,
+    `unit=shop ${DRBD}`,
+    "unit=mariadb data=none",
+    `unit=mariadb data=none ${ONE}`,
+  ]) {
     const memory = new MemoryCluster();
     await memory.apply(STATELESS);
     const { plan } = await memory.plan(build(line).text, { force: true });
     expect(plan.refusal).toContain("This cluster is stateless");
   }
+});
+
+test("a slow database and a rebooting NFS server have time before a node is fenced", () => {
+  const stops = (line: string) => build(line).text.match(/(?<=name: stop, timeout: )\d+/g);
+  expect(stops(`unit=mariadb ${DISK}`)).toEqual(["960"]);
+  expect(stops(`unit=shop ${NFS}`)).toEqual(["600", "100"]);
 });

@@ -56,6 +56,25 @@ export const SECOND_COPY_CHECKS: readonly Check<Cluster>[] = [
       }
     },
   },
+  {
+    id: "timer-repeats",
+    title: "a timer that runs its job again at each move",
+    basis: "observed",
+    severity: "warning",
+    *find(cluster) {
+      const repeating = usesOf(cluster).filter(
+        ({ runsAtStart, service }) => runsAtStart && !service.resource.top().isClone,
+      );
+      for (const uses of byUnit(repeating)) {
+        const { unit, runsAtStart = "" } = uses[0]!;
+        yield {
+          ...about(uses).found,
+          text: say("timer-repeats.text", { unit, setting: runsAtStart }),
+          fix: shell`systemctl edit --full ${unit}`,
+        };
+      }
+    },
+  },
 ];
 
 function usesOf({ services, reports }: Cluster): Use[] {

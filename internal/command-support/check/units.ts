@@ -8,7 +8,7 @@ import { installed } from "./source.ts";
 const STARTS = ["Wants", "Requires", "BindsTo", "Upholds", "Triggers"];
 const PROPERTIES = [
   "Id,LoadState,UnitFileState,FragmentPath,DropInPaths,After,KillMode",
-  "ControlGroup,StateDirectory,ConsistsOf,SourcePath",
+  "ControlGroup,StateDirectory,ConsistsOf,SourcePath,TimersMonotonic",
   ...STARTS,
 ];
 
@@ -27,6 +27,8 @@ export interface ShownUnit {
   starts: { unit: string; by: string }[];
   /** What a timer, a socket or a path unit starts. */
   jobs: string[];
+  /** The setting by which a timer runs its job whenever it is started itself. */
+  runsAtStart: string | undefined;
   /** The units that have `PartOf=` on it. */
   parts: string[];
   /** Empty while it has no process. */
@@ -52,8 +54,14 @@ export const showUnits: Show = async (names) => {
 export function parseUnit(block: string): ShownUnit {
   const words = (name: string): string[] =>
     new RegExp(`^${name}=(.+)$`, "m").exec(block)?.[1]?.split(" ").map(unquoted) ?? [];
+  const afterBoot = /^TimersMonotonic=.*\b(OnBoot|OnStartup)USec=/m.exec(block)?.[1];
+  const pullsJob = ["Requires", "Wants"].find((by) =>
+    words(by).some((unit) => words("Triggers").includes(unit)),
+  );
+  const isTimer = words("Id").join().endsWith(".timer");
   return {
     id: words("Id").join(),
+    runsAtStart: isTimer ? (afterBoot ? `${afterBoot}Sec` : pullsJob) : undefined,
     load: words("LoadState").join(),
     enabled: words("UnitFileState").join() === "enabled",
     after: words("After"),
@@ -89,13 +97,14 @@ export async function unitStates(
   const ids = watched.map(([, { id }]) => id);
   const starters = await within(timeoutMs, startersOf(ids, resourceUnits, show));
   return Object.fromEntries(
-    existing.map(([name, { id, enabled, after, sparesProcesses, source }]) => [
+    existing.map(([name, { id, enabled, after, sparesProcesses, source, runsAtStart }]) => [
       name,
       {
         enabled,
         after,
         ...(sparesProcesses && { sparesProcesses }),
         ...(source && { source }),
+        ...(runsAtStart && { runsAtStart }),
         ...(id !== name && { aliasOf: id }),
         starters: starters?.get(id) ?? [],
       },

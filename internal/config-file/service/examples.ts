@@ -10,7 +10,7 @@ import {
   onOneNode,
   type Part,
 } from "./layouts.ts";
-import { address, FOLLOWS_NETWORK, LIMITS, primitive, unit } from "./parts.ts";
+import { address, block, FOLLOWS_NETWORK, item, LIMITS, primitive, unit } from "./parts.ts";
 import type { Address, Wishes, Words } from "./wishes.ts";
 
 export interface ExampleSite {
@@ -54,6 +54,14 @@ export const DATA_WORDS = ["directory", "device", "fstype", "drbd"];
 const NO_DEVICE =
   "This cluster has no fence device, and a watchdog may not be enough: a paused virtual machine pauses its watchdog too, and softdog cannot reset a frozen kernel. " +
   "If such a node resumes, two nodes have the disk mounted, which destroys the file system. Add a fence device; see 'muster help fencing'.";
+
+const WAITS_FOR_SERVER = block(
+  "operations",
+  "# While the NFS server is away, the monitor and the stop hang. A stop that times out gets the node fenced.",
+  item({ name: "monitor", interval: "20s", timeout: "600s" }),
+  item({ name: "start", timeout: "60s" }),
+  item({ name: "stop", timeout: "600s" }),
+);
 
 export function serviceExample(words: Words, wishes: Wishes, site: ExampleSite): Result<Example> {
   const mistake = mistakeIn(words, wishes);
@@ -139,7 +147,11 @@ function mountOf(id: string, words: Words): Part {
     // The usual way to find what keeps a mount busy hangs when any NFS server is gone.
     force_unmount: "safe",
   };
-  return { id, lines: primitive(id, "ocf:heartbeat:Filesystem", parameters, LIMITS) };
+  const waits = words.get("data") === "nfs" ? WAITS_FOR_SERVER.map((line) => `  ${line}`) : [];
+  return {
+    id,
+    lines: [...primitive(id, "ocf:heartbeat:Filesystem", parameters, LIMITS), ...waits],
+  };
 }
 
 export function haproxyExample(_: Words, wishes: Wishes): Result<Example> {

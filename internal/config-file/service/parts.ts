@@ -1,5 +1,6 @@
 /** The parts of which the file for a service is made, as lines of YAML with their comments. */
 import { stringify } from "yaml";
+import { isDatabaseType } from "../../cib/mod.ts";
 import type { Address } from "./wishes.ts";
 
 export type Lines = string[];
@@ -53,6 +54,8 @@ export function address(id: string, parameters: Address, meta: object): Lines {
 
 export function unit(id: string, name: string, check: string | undefined, isFast: boolean): Lines {
   const isTimer = /\.(timer|path)$/.test(name);
+  // MariaDB's unit allows 900 s, for a recovery after a crash and for flushing a large cache.
+  const limit = isDatabaseType(name) ? "960s" : "100s";
   const health = [
     "# Each node asks its own instance once a second. Without a check, one that hangs or answers with errors goes unnoticed.",
     check === undefined ? "# health-check: http://localhost/" : `health-check: ${flow(check)}`,
@@ -72,11 +75,11 @@ export function unit(id: string, name: string, check: string | undefined, isFast
     block(
       "operations",
       item({ name: "monitor", interval: "10s", timeout: "100s" }),
-      item({ name: "start", timeout: "100s" }),
+      item({ name: "start", timeout: limit }),
       isTimer
         ? "# A job that is running gets half of this time to finish, and is then stopped."
         : [],
-      item({ name: "stop", timeout: isTimer ? "300s" : "100s" }),
+      item({ name: "stop", timeout: isTimer ? "300s" : limit }),
     ),
   );
 }

@@ -398,6 +398,16 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     "systemctl disable haproxy.service",
   ],
   [
+    "timer-repeats",
+    {
+      resources: unit.replace('type="haproxy"', 'type="billing.timer"'),
+      report: {
+        units: { "billing.timer": { enabled: false, after: [], runsAtStart: "OnBootSec" } },
+      },
+    },
+    "systemctl edit --full billing.timer",
+  ],
+  [
     "started-by-unit",
     {
       resources: unit,

@@ -8,6 +8,7 @@ import {
   parseMounts,
 } from "../../../internal/check/mod.ts";
 import { seenProcess } from "../../../internal/command-support/check/data.ts";
+import { parseUnit } from "../../../internal/command-support/check/units.ts";
 import { judge, setAcknowledgement } from "../../../internal/status/mod.ts";
 import { objections, snapshotOf } from "../../../internal/work/mod.ts";
 import { meta, service, TIME } from "../../harness/paper-cluster.ts";
@@ -43,7 +44,7 @@ test.each([
     [],
   ],
   [["/var/cache/nginx/a", "/var/lib/nginx/cache/a", "/tmp/a", "/var/tmp/a", "/run/a"], []],
-  [["/srv/nas/uploads/a", "/var/lib/cinder/empty"], []],
+  [["/srv/nas/uploads/a", "/var/lib/cinder/empty", "/var/named/data/named.run"], []],
 ])("who writes %j has data in %j", (paths, folders) => {
   expect(localFolders(NOTHING, writing(...paths), MACHINE)).toEqual(folders);
 });
@@ -55,11 +56,27 @@ test("a folder that the cluster mounts moves with the service, also through a bi
     expect(localFolders({ ...NOTHING, named, ...storage }, [], MACHINE)).toEqual(["/var/lib/shop"]);
 });
 
+test("beside a mount within the service's folder, only open files count", () => {
+  const watch = { ...NOTHING, named: ["/var/lib/shop"], mounted: ["/var/lib/shop/uploads"] };
+  expect(localFolders(watch, [], MACHINE)).toEqual([]);
+  expect(localFolders(watch, writing("/var/lib/shop/db/a"), MACHINE)).toEqual(["/var/lib/shop/db"]);
+});
+
+test.each([
+  ["TimersMonotonic={ OnUnitActiveUSec=1d }\nTimersMonotonic={ OnBootUSec=15min }", "OnBootSec"],
+  ["Requires=sysinit.target billing.service", "Requires"],
+  ["Requires=sysinit.target", undefined],
+])("a timer with %j runs its job at its start by %p", (settings, setting) => {
+  const { runsAtStart } = parseUnit(`Id=billing.timer\nTriggers=billing.service\n${settings}`);
+  expect(runsAtStart).toBe(setting);
+});
+
 test("a container's writable volumes count by their folders on the machine, and its own layer does not", () => {
   const mounts = parseMounts(`90 1 0:60 / / rw - overlay overlay rw
 91 90 8:1 /srv/wiki /data rw - ext4 /dev/sda1 rw
 92 90 8:1 /srv/theme /theme ro - ext4 /dev/sda1 rw
 93 90 8:1 /srv/wiki-hosts /etc/hosts rw - ext4 /dev/sda1 rw
+96 90 8:1 /etc/haproxy /usr/local/etc/haproxy rw - ext4 /dev/sda1 rw
 94 90 8:1 /srv/output /var/log rw - ext4 /dev/sda1 rw
 95 90 0:50 /pictures /pictures rw - nfs4 nas:/a rw`);
   const written = [
@@ -103,6 +120,11 @@ test.each<[string, Case, string[][]]>([
   [
     "a clone behind an address",
     { resources: clone(unit("shop")) + VIP, constraints: WITH_CLONE },
+    [[]],
+  ],
+  [
+    "a database in its agent's default folder",
+    { resources: typed("db", "mysql").replace(/provider="\w+"/, 'provider="heartbeat"') },
     [[]],
   ],
   ["a clone without an address", { resources: clone(unit("shop")) }, []],
