@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "4b54e2b79bcd82752433b312c425b79fd3e43aa03056bd918be2580c8fe6c6c6";
+const HASH = "636dcdcc433181775aeac58cb00185841496ec8322726df7692c996581bd0ebb";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
