@@ -163,6 +163,8 @@ describe.each(Object.entries(CONDITIONS))("with %s", (name, { event, isStale, ou
 
   test("each piece of advice", async () => {
     const ofCheck = (await checked(cib))
+      // This offer of a property is made to the healthy cluster too.
+      .filter(({ kind }) => kind !== "recovery-waits")
       .filter(({ command, commands }) => command.length > 0 || commands)
       .map(({ next, fix }) => ({ said: next, commands: fix.split(" && ") }));
     const ofExplain = ["data", "fs", "web"]
