@@ -55,6 +55,9 @@ export function localFolders(
   processes: readonly SeenProcess[],
   machine: readonly Mount[],
 ): string[] {
+  // Only a MariaDB that replicates by Galera has this file.
+  if (processes.some(({ written }) => written.some(({ path }) => path.endsWith("/galera.cache"))))
+    return [];
   const staysBehind = (path: string): boolean => {
     const mount = mountOf(path, machine);
     if (mount === undefined || !LOCAL.test(mount.type)) return false;

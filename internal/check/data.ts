@@ -1,5 +1,5 @@
 /** The services whose clients would find other data after a move, and what a node has to look at to know. */
-import { isDatabaseType, primitivesWithData } from "../cib/mod.ts";
+import { primitivesWithData } from "../cib/mod.ts";
 import { nameList, say } from "../messages/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
 import { type Cluster, idsOf } from "./cluster.ts";
@@ -22,6 +22,9 @@ export interface DataWatch {
   /** It has storage whose folders the configuration does not name, such as a ZFS pool. */
   hasOtherMounts: boolean;
 }
+
+/** Whoever runs one of these on several nodes has them replicate. The copies of MariaDB or Redis are usually on their own. */
+const REPLICATING = /^(galera|patroni|etcd|mongod|slapd|rabbitmq-(server|cluster))\b/;
 
 /** Where these agents keep their database unless a parameter says otherwise. */
 const DEFAULT_FOLDERS = new Map([
@@ -79,8 +82,7 @@ function movingWith(service: Service, all: readonly Service[]): Service[] {
   const canMove = ({ wanted, possible, resource }: Service): boolean =>
     wanted && possible.length > 1 && !resource.top().isClone;
   if (!isClone) return [service].filter(canMove);
-  // These replicate their data themselves.
-  if (promotable || unique || isDatabaseType(resource.type)) return [];
+  if (promotable || unique || REPLICATING.test(resource.type)) return [];
   return all.filter(
     (each) =>
       isAddress(each.resource) &&

@@ -52,6 +52,7 @@ test.each([
   ["shop.timer", NFS, 1],
   ["shop", `${NFS} ${ONE} check=http://localhost/`, 1],
   ["shop", `${DISK} ${TWO}`, 1],
+  ["mariadb", `${DISK} ${ONE}`, 1],
   ["shop", `${DISK} ${ONE} nodes=node1,node2,node3`, 1],
   ["shop", `${DRBD} ${ONE}`, 1],
   ["shop", `${DRBD} ${TWO} drbd=web`, 1],
@@ -61,10 +62,11 @@ test.each([
     const cluster = await clusterWith(BASE, `unit=${unit} ${words}`);
     const { findings } = checkFailures(cluster);
     expect(judge(cluster.state, [...findings, ...checkCluster(cluster)]).findings).toEqual([]);
+    const stem = unit.replace(".timer", "");
     const own = cluster.state.resources.filter(
-      ({ id }) => id.startsWith("shop") && id !== "shop-drbd",
+      ({ id }) => id.startsWith(stem) && id !== "shop-drbd",
     );
-    expect(own.find(({ id }) => id === "shop")!.instances).toHaveLength(copies);
+    expect(own.find(({ id }) => id === stem)!.instances).toHaveLength(copies);
     expect(new Set(own.flatMap(({ instances }) => instances.map(({ node }) => node))).size).toBe(
       copies,
     );

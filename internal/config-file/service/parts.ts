@@ -55,7 +55,10 @@ export function address(id: string, parameters: Address, meta: object): Lines {
 export function unit(id: string, name: string, check: string | undefined, isFast: boolean): Lines {
   const isTimer = /\.(timer|path)$/.test(name);
   // MariaDB's unit allows 900 s, for a recovery after a crash and for flushing a large cache.
-  const limit = isDatabaseType(name) ? "960s" : "100s";
+  // A failure must not expire while the recovery from it is still under way.
+  const [limit, expiry] = isDatabaseType(name)
+    ? ["960s", { "failure-timeout": "20min" }]
+    : ["100s"];
   const health = [
     "# Each node asks its own instance once a second. Without a check, one that hangs or answers with errors goes unnoticed.",
     check === undefined ? "# health-check: http://localhost/" : `health-check: ${flow(check)}`,
@@ -68,7 +71,7 @@ export function unit(id: string, name: string, check: string | undefined, isFast
       "meta",
       isTimer && check === undefined ? [] : health,
       "# At its third failure on a node, it leaves that node if another one can run it.",
-      Object.entries({ ...LIMITS, ...(isFast && { requires: "quorum" }) }).map((pair) =>
+      Object.entries({ ...LIMITS, ...expiry, ...(isFast && { requires: "quorum" }) }).map((pair) =>
         pair.join(": "),
       ),
     ),

@@ -31,6 +31,7 @@ const writing = (...paths: string[]) => [
 
 test.each([
   [["/var/lib/mysql/ibdata1", "/var/lib/mysql/shop/orders.ibd"], ["/var/lib/mysql"]],
+  [["/var/lib/mysql/ibdata1", "/var/lib/mysql/galera.cache"], []],
   [
     ["/var/lib/postgresql/17/main/base/5/1", "/var/lib/postgresql/17/main/pg_wal/0"],
     ["/var/lib/postgresql/17/main"],
@@ -130,8 +131,13 @@ test.each<[string, Case, string[][]]>([
   ["a clone without an address", { resources: clone(unit("shop")) }, []],
   [
     "a replicated database",
-    { resources: clone(unit("mariadb")) + VIP, constraints: WITH_CLONE },
+    { resources: clone(unit("patroni")) + VIP, constraints: WITH_CLONE },
     [],
+  ],
+  [
+    "copies of a database that are on their own",
+    { resources: clone(unit("redis-server")) + VIP, constraints: WITH_CLONE },
+    [[]],
   ],
   [
     "a unit of one node",
