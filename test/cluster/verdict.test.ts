@@ -102,7 +102,7 @@ test(
       );
       const { code, output } = await cluster.execAsync("node2", "muster", "status", "--nagios");
       expect(output).toMatch(/^WARNING - .* \| resources=1;;;0;3 nodes=3;;;0;3\n/);
-      expect(output).toMatch(/second is changing its state \(.* on node[23]\)/);
+      expect(output).toMatch(/second is changing its state \(.* on node[23][;)]/);
       expect(code).toBe(1);
       rmSync(join(cluster.dir, "slow-first"));
       await sh(cluster, "crm_resource --wait; pcs node unstandby node1; crm_resource --wait");
