@@ -2,7 +2,7 @@
 import type { BuiltinAgents } from "../internal/host/agents/mod.ts";
 import ipaddr2 from "./heartbeat/IPaddr2.sh" with { type: "text" };
 import lib from "./lib.sh" with { type: "text" };
-import { postgresql } from "./muster/postgresql/parts.ts";
+import postgresql from "./muster/postgresql.sh" with { type: "text" };
 import process from "./muster/process.sh" with { type: "text" };
 import attribute from "./pacemaker/attribute.sh" with { type: "text" };
 import clusterMon from "./pacemaker/ClusterMon.sh" with { type: "text" };

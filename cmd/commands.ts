@@ -94,6 +94,12 @@ export const commands: Record<string, Command> = {
     subcommand: true,
     internal: true,
   },
+  "postgresql-agent": {
+    summary: "the resource agent ocf:muster:postgresql",
+    load: () => import("./postgresql/main.ts"),
+    subcommand: true,
+    internal: true,
+  },
   pcsd: {
     summary: "the daemon through which pcs reaches other nodes; also serves the web page",
     load: () => import("./pcsd/main.ts"),

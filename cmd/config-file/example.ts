@@ -36,6 +36,8 @@ interface Example {
   choices?: (keyof typeof CHOICES)[];
   /** The health check without `check=…`, where the example's guide sets the service up to pass it. */
   check?: string;
+  /** For a call without any, if the file has further ones that are only wanted on request. */
+  addresses?: { ip: string; cidr_netmask: number }[];
   /** Fits the filled file to the cluster. */
   adapt?: (text: string, nodes: string[], values: Map<string, string>) => string;
 }
@@ -89,8 +91,9 @@ const EXAMPLES = new Map<string, Example>([
     "postgresql",
     {
       source: postgresql,
-      about: "a replicated database",
+      about: "a replicated database; a second address is for readers",
       choices: ["version"],
+      addresses: [{ ip: "192.0.2.54", cidr_netmask: 24 }],
       adapt: adaptDatabase,
     },
   ],
@@ -174,10 +177,12 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
   const replacements = new Map(
     Object.entries(samples).map(([key, sample]) => [sample, values.get(key) ?? sample]),
   );
+  const filling = { ...wishes, nodes, replacements, check };
+  if (addresses.length === 0) filling.addresses = example.addresses ?? [];
   const { text, warnings } =
     typeof source === "string"
       ? {
-          text: required(fillExample(source, { ...wishes, nodes, replacements, check })),
+          text: required(fillExample(source, filling)),
           warnings: isUnanswered ? [WHERE_ARE_DATA] : [],
         }
       : required(source(values, wishes, { nodes, agents }));
@@ -211,6 +216,7 @@ function adaptDatabase(text: string, nodes: string[], values: Map<string, string
   if (version !== undefined && !/^\d+$/.test(version))
     throw new UsageError(`the version is a major version such as 17, not '${version}'`);
   return text
+    .replace(/postgres-reader/g, `${values.has("prefix") ? `${values.get("prefix")}-` : ""}$&`)
     .replace("version: 17", version === undefined ? "# $&" : `version: ${version}`)
     .replace("synchronous: true", `synchronous: ${nodes.length !== 2}`);
 }

@@ -89,6 +89,9 @@ function leaveOut(document: Document, resources: unknown[]): void {
         ? visit.REMOVE
         : undefined,
   });
+  const locations = document.getIn(["constraints", "location"]);
+  if (isSeq(locations) && locations.items.length === 0)
+    document.deleteIn(["constraints", "location"]);
 }
 
 function resourcesOf(document: Document, agent: RegExp): Pair<Scalar, YAMLMap>[] {

@@ -18,7 +18,12 @@ export {
   primitivesNamed,
   serviceName,
 } from "./placement.ts";
-export { HINDRANCES, holdsCommitsBack } from "./postgresql.ts";
+export {
+  DATABASE_REMARKS,
+  type DatabaseRemark,
+  HINDRANCES,
+  holdsCommitsBack,
+} from "./postgresql.ts";
 export type { MissingQuorum, PartitionVotes } from "./quorum.ts";
 export { DRBD_IN_SYNC, replicasOf, replicationOf, replicationWarnings } from "./replication.ts";
 export { primitivesMeant, servicesLost } from "./services-lost.ts";

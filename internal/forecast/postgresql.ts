@@ -1,4 +1,4 @@
-/** What ocf:muster:postgresql publishes about a standby. The words are those of `set_state` and `publish_scores` in the agent. */
+/** What ocf:muster:postgresql publishes about a standby. The agent is in `cmd/postgresql`. */
 
 export const HINDRANCES = [
   "starting",
@@ -7,6 +7,8 @@ export const HINDRANCES = [
   "rewinding",
   "copying",
   "failing",
+  // It streams, but lacks logical slots of the primary.
+  "slots",
   // There is a primary, and the standby waits for an order.
   "diverged",
   "foreign",
@@ -17,6 +19,19 @@ export const HINDRANCES = [
   "several",
   "missing",
 ] as const;
+
+/** What the agent has noticed about a server that works. Each is an attribute `ID-REMARK`, whose value has the details. */
+export const DATABASE_REMARKS = [
+  "refuses",
+  "mistake",
+  "not-synchronous",
+  "needs-restart",
+  "slots-stay",
+  "slots-missing",
+  "slots-unused",
+] as const;
+
+export type DatabaseRemark = (typeof DATABASE_REMARKS)[number];
 
 /** Why a standby does not replicate. */
 export interface Hindrance {
@@ -31,6 +46,7 @@ export interface Hindrance {
   commits?: number;
   /** One of these nodes has to return; if there are none, all nodes have to answer. */
   needed?: string[];
+  slots?: string[];
 }
 
 interface Measured {
@@ -59,6 +75,13 @@ export function measuredStandby(id: string, attribute: Attributes): Measured | u
   if (lag === undefined) return undefined;
   const evidence = `${id}-lag=${lag}`;
   const [, state, bytes] = /^(in-sync|behind) (\d+)$/.exec(lag) ?? [];
+  const slots = attribute(`${id}-slots-missing`);
+  if (state === "in-sync" && slots)
+    return {
+      state: "behind",
+      evidence: `${id}-slots-missing=${slots}`,
+      hindrance: { step: "slots", slots: slots.split(",") },
+    };
   return state === "in-sync" || state === "behind"
     ? { state, evidence, lagBytes: Number(bytes) }
     : { state: "behind", evidence, hindrance: { step: "disconnected" } };

@@ -9,6 +9,25 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
   "commits-wait.next":
     "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。",
+  "replica.slots": "还没有复制槽 {slots} 的可用副本",
+  "replica.next-slots":
+    "故障转移到该节点会丢失复制槽。复制槽的消费者继续读取后，副本很快就可用，因此请检查消费者是否在运行，以及所有节点的 wal_level 是否为 logical。在此之前，计划内的操作会等待。",
+  "database-refuses.text": "{subject} 的一个数据库服务正在运行，但不回答集群的查询",
+  "database-refuses.next":
+    "在此期间不会测量其备库，故障转移也可能不会发生。系统用户必须能通过本地套接字连接数据库 postgres。",
+  "database-mistake.text": "{subject} 的配置有错误",
+  "database-mistake.next": "请更正该行。正在运行的数据库不受影响，但停止后将无法再启动。",
+  "database-not-synchronous.text": "{subject} 的一项配置覆盖了同步模式，因此故障转移可能丢失提交",
+  "database-not-synchronous.next":
+    "请从 postgresql.conf 中或用 ALTER SYSTEM RESET 删除该配置，然后重新加载。如果提交不应等待备库，请改为在资源上设置 synchronous=false。",
+  "database-needs-restart.text": "{subject} 已更改的配置需要重启才能生效",
+  "database-needs-restart.next": "'muster rolling restart' 会逐个节点使其生效。",
+  "database-slots-stay.text": "{subject} 的一些复制槽在切换或故障转移时会留在原节点",
+  "database-slots-stay.next":
+    "从 PostgreSQL 17 起，带 failover 选项的逻辑复制槽会跟随主库。其他复制槽必须在新主库上重新创建；参见 'muster help database'。",
+  "database-slots-unused.text": "{subject} 有无人读取的复制槽，其日志正在占满磁盘",
+  "database-slots-unused.next":
+    "请启动该复制槽的消费者。如果它已转到其他节点或不再存在，请在该节点上用 pg_drop_replication_slot 删除该复制槽。",
   "rejoining.text": "{subject} 正在 {nodes} 上重新加入",
   "rejoining.next":
     "它正在获取缺失的提交，其间由其他节点提供服务。如果持续不结束，请查看该节点上 MariaDB 的日志。",

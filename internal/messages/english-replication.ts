@@ -8,6 +8,31 @@ export const ENGLISH_REPLICATION = {
   "commits-wait.text": "{subject} takes no writes, because no standby is connected",
   "commits-wait.next":
     "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port.",
+  "replica.slots": "it has no usable copy of the slot {slots} yet",
+  "replica.next-slots":
+    "A failover to that node would lose the slot. A copy becomes usable soon after the slot's consumer has read on, so check that the consumer runs, and that wal_level is logical on all nodes. Planned work waits until then.",
+  "database-refuses.text":
+    "A server of {subject} runs, but does not answer the cluster's questions",
+  "database-refuses.next":
+    "Until it does, its standbys are not measured, and a failover may not happen. The system user must be able to connect to the database postgres over the local socket.",
+  "database-mistake.text": "The settings of {subject} have a mistake",
+  "database-mistake.next":
+    "Correct that line. The running server is not affected, but it would not start again after a stop.",
+  "database-not-synchronous.text":
+    "A setting of {subject} overrides its synchronous mode, so a failover can lose commits",
+  "database-not-synchronous.next":
+    "Remove the setting from postgresql.conf, or with ALTER SYSTEM RESET, and reload. If commits are not to wait for a standby, set synchronous=false on the resource instead.",
+  "database-needs-restart.text": "Changed settings of {subject} wait for a restart",
+  "database-needs-restart.next":
+    "'muster rolling restart' applies them on one node after the other.",
+  "database-slots-stay.text":
+    "{subject} has replication slots that a switch or failover would leave behind",
+  "database-slots-stay.next":
+    "From PostgreSQL 17 on, a logical slot with the option failover follows the primary. Any other slot has to be created anew on the next primary; see 'muster help database'.",
+  "database-slots-unused.text":
+    "{subject} has replication slots that nobody reads, and their log fills the disk",
+  "database-slots-unused.next":
+    "Start the slot's consumer. If it has moved to another node or is gone, drop the slot on this node with pg_drop_replication_slot.",
   "rejoining.text": "{subject} is rejoining on {nodes}",
   "rejoining.next":
     "It fetches the commits that it has missed, while the other nodes serve. If this lasts, read MariaDB's log there.",

@@ -7,7 +7,7 @@ import { finding, findingId, gravestFirst, messagesOf } from "./finding.ts";
 import { byCause } from "./held-down.ts";
 import { addressesCutOff } from "./link-addresses.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
-import { commitsWaiting, decisionsNeeded, replicasBehind } from "./replication.ts";
+import { commitsWaiting, databaseRemarks, decisionsNeeded, replicasBehind } from "./replication.ts";
 import { nounOf, ofDisabled, ofInstances, ofResource } from "./resource-findings.ts";
 import { FINDINGS, type FindingKind } from "./sentences.ts";
 import { assess, gradeOf } from "./verdict.ts";
@@ -106,7 +106,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   for (const resource of facts.resources)
     yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
   yield* [...commitsWaiting(facts), ...decisionsNeeded(facts), ...replicasBehind(facts)];
-  yield* [...addressesCutOff(facts), ...ofDisabled(facts)];
+  yield* [...databaseRemarks(facts), ...addressesCutOff(facts), ...ofDisabled(facts)];
   for (const id of facts.invalid) yield finding("invalid", id);
   for (const id of facts.moved) yield ofMove(facts, id);
   for (const { node, address } of brokenLinks(facts.ring))

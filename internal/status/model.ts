@@ -181,6 +181,7 @@ export const ResourceState = z
               timeline: z.string().optional(),
               commits: z.number().optional(),
               needed: z.array(z.string()).optional(),
+              slots: z.array(z.string()).optional(),
             })
             .optional()
             .describe("Why it does not replicate, if its agent says so"),

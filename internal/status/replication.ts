@@ -1,5 +1,10 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
-import { forcedBootstrap, holdsCommitsBack, replicationOf } from "../forecast/mod.ts";
+import {
+  DATABASE_REMARKS,
+  forcedBootstrap,
+  holdsCommitsBack,
+  replicationOf,
+} from "../forecast/mod.ts";
 import { asMessage, joined, type Message, nameList, say } from "../messages/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
@@ -38,7 +43,9 @@ export function replicasBehind({ resources }: Facts): Finding[] {
           node: broken.node,
           order: `${id}-rejoin=${broken.hindrance?.timeline}`,
         })
-      : say("replica.next");
+      : behind.every(({ hindrance }) => hindrance?.step === "slots")
+        ? say("replica.next-slots")
+        : say("replica.next");
     return { ...found, ...worded(text, next, joined("comma", reasons)!) };
   });
 }
@@ -70,6 +77,8 @@ function why({ hindrance, lagBytes, evidence }: Replica): Message {
       return say("replica.copying", { percent: hindrance.percent ?? 0 });
     case "failing":
       return say("replica.failing", { task: hindrance.task ?? "", error: hindrance.error ?? "" });
+    case "slots":
+      return say("replica.slots", { slots: nameList(hindrance.slots ?? []) });
     case "diverged":
     case "foreign":
       return say("replica.waits");
@@ -86,6 +95,22 @@ export function commitsWaiting({ resources, nodes }: Facts): Finding[] {
       instances.some(({ node, state }) => state === "promoted" && waitsOn(id, node)),
     )
     .map(({ id }) => finding("commits-wait", id));
+}
+
+/** What ocf:muster:postgresql has noticed about servers that work. Missing slots make a standby count as behind instead. */
+export function* databaseRemarks({ resources, nodes }: Facts): Generator<Finding> {
+  for (const { id } of resources.filter(({ agent }) => agent === "ocf:muster:postgresql"))
+    for (const remark of DATABASE_REMARKS.filter((each) => each !== "slots-missing")) {
+      const valueOn = ({ attributes }: Facts["nodes"][number]): string =>
+        attributes[`${id}-${remark}`] ?? "";
+      const concerned = nodes.filter((node) => valueOn(node) !== "");
+      if (concerned.length === 0) continue;
+      const detail = [...Map.groupBy(concerned, valueOn)]
+        .map(([value, same]) => `${same.map(({ name }) => name).join(", ")}: ${value}`)
+        .join("; ");
+      // It names no nodes, or planned work would take it for a new finding after each switch.
+      yield finding(`database-${remark}`, id, [], detail);
+    }
 }
 
 /** Where an agent waits, because going on could lose commits. */

@@ -1,20 +1,28 @@
 /**
  * The database of the guide on the default cluster of `muster init`, under random faults and with no command typed.
+ * It has an archive, a subscriber, and clients behind pgbouncer (`database/application.ts`).
  * See checks.ts for its use. SEED and FAULTS (40) choose the faults; ONLY=NAME,... names the kinds.
- * The check `planted` makes the agent prefer the node with the least data, and passes if writes are then missed.
+ * The check `planted` lets the client commit without a standby, and passes if writes are then missed.
  */
-import { builtinAgents } from "../../agents/mod.ts";
 import { ensure, runChecks } from "./checks.ts";
-import { addressOf, Client, primaryOf } from "./database/client.ts";
+import {
+  APPLICATION,
+  backUp,
+  configureArchive,
+  ensureApplication,
+  startApplication,
+} from "./database/application.ts";
+import { addressOf, Client, primaryOf, sql } from "./database/client.ts";
 import { addDisk, FAULTS, LIMIT_S, powerOn } from "./database/faults.ts";
 import { createDatabase, databaseRoot, inSync, NODES, setUpByGuide } from "./database/guide.ts";
-import { install, must, on, until } from "./machines.ts";
+import { must, on, until } from "./machines.ts";
 import { addHardware, removeHardware, resets, setSwitch, WATCHDOG } from "./sbd/hardware.ts";
 
 const SEED = Number(process.env["SEED"] ?? 1);
 const COUNT = Number(process.env["FAULTS"] ?? 40);
 const KINDS = process.env["ONLY"]?.split(",") ?? Object.keys(FAULTS);
 
+let transactions = 0;
 let draws = 0;
 const random = (): number => Number(Bun.hash(`${SEED} ${draws++}`) % 1_000_000n) / 1_000_000;
 
@@ -28,13 +36,18 @@ async function setUp(): Promise<Client> {
   await addHardware(NODES);
   setSwitch("boots", true);
   for (const node of NODES) createDatabase(node);
+  configureArchive();
   must("node1", `echo lab | muster init ${NODES.join(" ")} --watchdog ${WATCHDOG}`);
   // The nodes see the load of the whole host.
   must("node1", "pcs property set load-threshold=0%");
   setUpByGuide(NODES);
   await inSync(NODES, LIMIT_S);
+  backUp();
   // A second primary would not have the floating address.
-  return Client.start(primaryOf(NODES)!, NODES.map(addressOf));
+  const client = await Client.start(primaryOf(NODES)!, [...NODES, APPLICATION].map(addressOf));
+  await startApplication();
+  await inSync(NODES, LIMIT_S);
+  return client;
 }
 
 /** Returns how many acknowledged writes the primary lacks once all nodes replicate again. */
@@ -58,6 +71,7 @@ async function suffer(client: Client, kind: string, number: number): Promise<num
   ensure(second === undefined, `two primaries committed: ${JSON.stringify(second)}`);
   for (const node of lost === 0 ? NODES : [])
     await until(`${node} has all writes`, () => client.lacking(node, writes) === 0, 60, 1000);
+  if (lost === 0) transactions = await ensureApplication(client, LIMIT_S);
   return lost;
 }
 
@@ -74,22 +88,22 @@ async function faults(): Promise<string> {
     ensure(lost === 0, `${kind} lost acknowledged writes`);
   }
   client.stop();
-  return `${COUNT} faults with seed ${SEED}, and none of ${client.acknowledged().length} acknowledged writes is lost`;
+  return `${COUNT} faults with seed ${SEED}, and none of ${client.acknowledged().length} acknowledged writes is lost; the subscriber has them, and ${transactions} transactions of pgbench`;
 }
 
 async function planted(): Promise<string> {
-  const { script } = builtinAgents["ocf:muster:postgresql"] as { script: string };
-  const faulty = script.replace("$timeline $received $(", "$timeline $(((1 << 50) - received)) $(");
-  ensure(faulty !== script, "the bug could not be planted");
-  install(NODES, "/usr/lib/ocf/resource.d/muster/postgresql", faulty);
   const client = await setUp();
-  const lost = await suffer(client, "crash-with-lagging-standby", 1);
+  sql(
+    primaryOf(NODES)!,
+    "alter user app set synchronous_commit = local; select pg_terminate_backend(pid) from pg_stat_activity where usename = 'app'",
+  );
+  const lost = await suffer(client, "primary-crashes", 1);
   client.stop();
   ensure(lost > 0, "the planted bug was not seen");
-  return `the stale node's promotion lost ${lost} writes`;
+  return `the crash lost ${lost} writes`;
 }
 
-await runChecks({ nodes: 3, bare: true, root: databaseRoot }, [
+await runChecks({ nodes: 4, bare: true, root: databaseRoot }, [
   { name: "faults", run: faults, spoils: true },
   { name: "planted", run: planted, spoils: true },
 ]);

@@ -1,20 +1,33 @@
-/** The later life of the database of the guide, with a fence device. See checks.ts for its use. */
+/**
+ * The later life of the database of the guide, with a fence device. See checks.ts for its use.
+ * The check `upgrade` runs only with EARLIER_DEB, the package of 0.5.0.
+ */
 import { readFileSync } from "node:fs";
 import { ensure, runChecks } from "./checks.ts";
-import { Client, primaryOf, sql, streams } from "./database/client.ts";
-import { powerOff, powerOn, slowDown, speedUp, writeLog } from "./database/faults.ts";
 import {
+  APPLICATION,
+  backUp,
+  configureArchive,
+  ensureApplication,
+  startApplication,
+} from "./database/application.ts";
+import { addressOf, Client, primaryOf, sql, streams } from "./database/client.ts";
+import { crashAhead, powerOff, powerOn, slowDown, speedUp, writeLog } from "./database/faults.ts";
+import {
+  commandsOf,
   createDatabase,
   databaseRoot,
   inSync,
+  installPaf,
   NODES,
   setUpByGuide,
   statusOn,
 } from "./database/guide.ts";
-import { install, lab, must, on, until } from "./machines.ts";
+import { install, lab, labAsync, must, on, until } from "./machines.ts";
 import { VIP } from "./services.ts";
 
 const LIMIT_S = 240;
+const READERS = "10.77.0.101";
 const DATA = "/var/lib/postgresql/17/main";
 
 function shown(node: string, line: string): string {
@@ -44,6 +57,7 @@ async function ensureNoLoss(client: Client, nodes: string[]): Promise<void> {
 
 /** As the guide did up to 0.4.0. */
 async function setUpWithPaf(): Promise<void> {
+  installPaf();
   const paf = readFileSync(`${import.meta.dir}/database/paf.yaml`, "utf8");
   install(["node1"], "/root/paf.yaml", paf.replace("192.0.2.54", VIP));
   for (const node of NODES) {
@@ -93,10 +107,14 @@ async function existing(): Promise<void> {
   for (const node of NODES) createDatabase(node);
   sql("node2", "create table old as select repeat('x', 1000) from generate_series(1, 60000)");
   must("node2", "pg_conftool 17 main set max_connections 150; pg_ctlcluster 17 main restart");
-  setUpByGuide(NODES);
+  configureArchive();
+  setUpByGuide(NODES, [VIP, READERS]);
   ensure(primaryOf(NODES) === "node2", "the database in use is not the primary");
   await inSync(NODES, LIMIT_S);
-  const client = await Client.start("node2", [VIP]);
+  backUp();
+  const client = await Client.start("node2", [VIP, addressOf(APPLICATION)]);
+  await startApplication();
+  await inSync(NODES, LIMIT_S);
   ensure(sql("node3", "select count(*) from old").out === "60000\n", "the old rows are missing");
   const isSuperuser = "select rolsuper from pg_roles where rolname = 'muster_replication'";
   ensure(sql("node2", isSuperuser).out === "f\n", "the replication user is a superuser");
@@ -110,7 +128,147 @@ async function existing(): Promise<void> {
   await plannedWork(client);
   await lag(client);
   await longCopy(client);
+  await ensureApplication(client, LIMIT_S);
   client.stop();
+}
+
+function readersAreOn(node: string): Promise<number> {
+  return until(
+    `the readers' address is on ${node}`,
+    () => on(node, `ip -o address | grep -qF ${READERS}/`).ok,
+    LIMIT_S,
+    1000,
+  );
+}
+
+/** The guide's restore, up to the stop of the restored server. */
+async function restoreOn(node: string, moment: string): Promise<void> {
+  const [, restore, start, query, stop] = commandsOf("Restore to a point in time");
+  must(node, `${restore!.replace(/'.*'/, `'${moment}'`)} && ${start}`);
+  await until(
+    "the restored server is open",
+    () => on(node, `cd /; ${query}`).out === "f\n",
+    LIMIT_S,
+    1000,
+  );
+  must(node, stop!);
+}
+
+/** A dropped table is brought back, first in the cluster and then in a new one. */
+async function restores(): Promise<void> {
+  init(NODES);
+  for (const node of NODES) createDatabase(node);
+  configureArchive();
+  setUpByGuide(NODES);
+  await inSync(NODES, LIMIT_S);
+  backUp();
+  const first = primaryOf(NODES)!;
+  const [primary, away] = NODES.filter((node) => node !== first) as [string, string];
+  must(first, `pcs resource move postgres-clone ${primary} --promoted`);
+  await catchUpFromArchive(primary, away);
+  sql(primary, "create table precious as select 7 n");
+  const moment = sql(primary, "select now()").out.trim();
+  sql(primary, "drop table precious");
+  must(primary, "runuser -u postgres -- pgbackrest --stanza=main check");
+  const steps = commandsOf("Restore to a point in time");
+  const ensureRestored = async (): Promise<void> => {
+    await inSync(NODES, LIMIT_S);
+    for (const node of NODES)
+      ensure(sql(node, "table precious").out === "7\n", `${node} lacks the table`);
+    backUp();
+  };
+  must(primary, steps[0]!);
+  await restoreOn(primary, moment);
+  for (const node of [first, away]) must(node, steps.at(-2)!);
+  must(primary, steps.at(-1)!);
+  await ensureRestored();
+  const later = sql(primary, "select now()").out.trim();
+  sql(primary, "drop table precious");
+  must(
+    primary,
+    "runuser -u postgres -- pgbackrest --stanza=main check; pcs cluster destroy --all --force",
+  );
+  for (const node of NODES) {
+    must(node, `pg_dropcluster 17 main; rm -rf ${DATA}.muster`);
+    createDatabase(node);
+    must(node, "pg_ctlcluster 17 main stop");
+  }
+  configureArchive();
+  init(NODES);
+  await restoreOn(away, later);
+  setUpByGuide(NODES);
+  await ensureRestored();
+}
+
+async function catchUpFromArchive(primary: string, away: string): Promise<void> {
+  await inSync(NODES, LIMIT_S);
+  const copies = (): string => on(away, `ls -d ${DATA}.muster/data-*`).out;
+  const before = copies();
+  must(primary, `pcs node standby ${away} --wait`);
+  sql(primary, "alter system set wal_keep_size = 0");
+  sql(primary, "select pg_reload_conf()");
+  for (let round = 0; round < 3; round++) {
+    must(primary, "runuser -u postgres -- pgbackrest --stanza=main check");
+    sql(primary, "checkpoint");
+  }
+  sql(primary, "alter system reset wal_keep_size");
+  must(primary, `pcs node unstandby ${away}`);
+  await inSync(NODES, LIMIT_S);
+  must(away, "grep -q 'restored log file' /var/log/postgresql/postgresql-17-main.log");
+  ensure(copies() === before, "the standby was copied although the archive had its log");
+}
+
+/** Each agent takes over from a crashed primary of the other. The package replaces the agent of a running server. */
+async function upgrade(): Promise<void> {
+  const installOn = (node: string, path: string): void => {
+    lab("put", node, path, "/root/muster.deb");
+    must(node, "dpkg -i --force-confold --force-unsafe-io /root/muster.deb");
+  };
+  for (const node of NODES) installOn(node, process.env["EARLIER_DEB"]!);
+  installPaf();
+  init(NODES);
+  for (const node of NODES) createDatabase(node);
+  setUpByGuide(NODES);
+  await inSync(NODES, LIMIT_S);
+  const client = await Client.start(primaryOf(NODES)!, [VIP]);
+  const copies = (): string =>
+    NODES.map((node) => on(node, `ls -d ${DATA}.muster/data-*`).out).join();
+  const [before, first] = [copies(), primaryOf(NODES)!];
+  const [upgraded, old] = NODES.filter((node) => node !== first) as [string, string];
+  installOn(upgraded, process.env["LAB_DEB"]!);
+  for (const [primary, next] of [
+    [first, upgraded],
+    [upgraded, old],
+  ] as const) {
+    must(
+      next,
+      `pcs constraint location postgres-clone rule id=next role=Promoted score=1 '#uname eq ${next}'`,
+    );
+    const fromS = await crashAhead({ primary, standbys: NODES.filter((node) => node !== primary) });
+    await client.writes(LIMIT_S);
+    powerOn(primary);
+    await ensureNoLoss(client, NODES);
+    console.log(
+      `${primary} crashed, and ${primaryOf(NODES)} took over: no write for ${client.outageS(fromS).toFixed(0)} s`,
+    );
+    must(
+      next,
+      `pcs constraint delete next; pcs resource move postgres-clone ${upgraded} --promoted || true`,
+    );
+    await ensureNoLoss(client, NODES);
+  }
+  for (const node of [first, old]) installOn(node, process.env["LAB_DEB"]!);
+  for (const node of NODES) must(node, "rm /usr/lib/ocf/resource.d/heartbeat/pgsqlms");
+  const rolled = await labAsync(
+    "exec",
+    first,
+    "pcs stonith history cleanup; muster rolling restart --yes",
+  );
+  ensure(rolled.ok, rolled.out);
+  await ensureNoLoss(client, NODES);
+  ensure(copies() === before, "a node was copied anew");
+  client.stop();
+  console.log(`none of ${client.acknowledged().length} acknowledged writes is lost`);
 }
 
 async function plannedWork(client: Client): Promise<void> {
@@ -128,12 +286,14 @@ async function lag(client: Client): Promise<void> {
   slowDown(slow, 100);
   writeLog(primary, 60);
   await told(primary, new RegExp(`${slow}: \\d+ MiB behind`));
+  await readersAreOn(good);
   must(primary, `! muster node can-stop ${good} --wait 1`);
   // The slow standby does not hold up a switch by hand.
   const fromS = Date.now() / 1000;
   must(primary, `pcs resource move postgres-clone ${good} --promoted`);
   await client.writes(LIMIT_S);
   console.log(`a switch beside a slow standby: no write for ${client.outageS(fromS).toFixed(0)} s`);
+  await readersAreOn(primary);
   speedUp(slow);
   await ensureNoLoss(client, NODES);
 }
@@ -199,8 +359,10 @@ async function pair(): Promise<void> {
   client.stop();
 }
 
-await runChecks({ nodes: 3, bare: true, root: databaseRoot }, [
+await runChecks({ nodes: 4, bare: true, root: databaseRoot }, [
   { name: "existing", run: existing, spoils: true },
+  { name: "restores", run: restores, spoils: true },
   { name: "pair", run: pair, spoils: true },
   { name: "change-over", run: changeOver, spoils: true },
+  ...(process.env["EARLIER_DEB"] ? [{ name: "upgrade", run: upgrade, spoils: true }] : []),
 ]);

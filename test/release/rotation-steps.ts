@@ -62,6 +62,7 @@ const OF_CLUSTERS: Step[] = [
     "health local reloads stacked-interface slow-start dead-back-end power-cut follow-check",
   ),
   given(`EARLIER_DEB=${LAST_DEB}`, inLab("watchdog-upgrade", "watchdog-life local upgrade")),
+  given(`EARLIER_DEB=${LAST_DEB}`, inLab("database-upgrade", "database-life local upgrade")),
   ...["database-faults", "database-life", "galera", "openstack"].map(ours),
   inLab("own-application", "own-application local stays-behind no-data container timer"),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),

@@ -555,7 +555,7 @@ describe("the examples", () => {
       expect(idle.map(({ resource }) => resource)).toEqual(
         {
           "database.yaml": ["primary-address"],
-          "postgresql.yaml": ["primary-address"],
+          "postgresql.yaml": ["primary-address", "reader-address"],
           "galera.yaml": ["database-address"],
           "openstack.yaml": ["address-redis"],
           "nfs.yaml": ["file-system", "nfs-server", "nfs-export", "nfs-address"],

@@ -172,6 +172,7 @@ test.each([
   [{ "data-lag": "disconnected" }, "node2: it is not connected to the primary"],
   [{ "data-lag": "in-sync 0", "data-state": "copying 43" }, "43% done"],
   [{ "data-state": "failing 5 copy 9 MiB are free" }, "(copy): 9 MiB are free"],
+  [{ "data-lag": "in-sync 0", "data-slots-missing": "changes" }, "copy of the slot changes"],
 ])("a measured standby with %j holds planned work back", (attributes, told) => {
   expect(obstacleIn(database(attributes))).toContain(told);
 });
@@ -189,6 +190,23 @@ test("a standby that does not start is offered a new copy", () => {
   ).findings;
   expect(found!.detail).toContain("PANIC: no checkpoint");
   expect(found!.next).toContain("pcs node attribute node2 data-rejoin=5");
+});
+
+test("what the agent has noticed about servers that work becomes findings with its details", () => {
+  const { findings } = judge(
+    database({
+      "data-lag": "in-sync 0",
+      "data-mistake": "/etc/site.conf:2 invalid value",
+      "data-needs-restart": "shared_buffers",
+      "data-slots-stay": "barman",
+    }),
+  );
+  const remarks = findings.filter(({ kind }) => kind.startsWith("database-"));
+  expect(remarks.map(({ kind, severity, detail }) => `${severity} ${kind} ${detail}`)).toEqual([
+    "warning database-mistake node2: /etc/site.conf:2 invalid value",
+    "warning database-slots-stay node2: barman",
+    "notice database-needs-restart node2: shared_buffers",
+  ]);
 });
 
 test("commits that wait for a standby are an outage", () => {

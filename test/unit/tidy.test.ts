@@ -84,6 +84,7 @@ const allowed: Record<string, string[]> = {
   check: [...node, ...reading, "status"],
   pcs: [...node, ...reading, "status", "check", "secrets"],
   secrets: xml,
+  postgresql: [],
   init: [...base, "corosync-conf", "fencer", "qdevice", "sbd", "secrets"],
   changes: [...cib, "secrets"],
   "config-file": [...cib, "scheduler", "secrets", ...reading, "pcs", "status", "work"],
@@ -146,6 +147,7 @@ const pureModules = new Set([
   "secrets",
   "changes",
   "config-file",
+  "postgresql",
   ...pure,
 ]);
 

@@ -35,9 +35,19 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
           !resource.fenceDevice &&
           resource.provider !== "pacemaker",
       );
+      // The address for a database's readers is tied by an attribute that the agent publishes.
+      const isForReaders = (id: string): boolean =>
+        [...working.cib.descendants("rsc_location")].some(
+          (location) =>
+            location.get("rsc") === id &&
+            [...location.descendants("expression")].some((each) =>
+              candidates.some((service) => each.get("attribute") === `${service.id}-reader`),
+            ),
+        );
       for (const { id, wanted, resource } of candidates.length === 0 ? [] : services) {
         if (!wanted || !isAddress(resource) || resource.parent !== null || tied.has(resource))
           continue;
+        if (isForReaders(id)) continue;
         yield {
           subject: id,
           resources: [id],

@@ -28,7 +28,16 @@ resources:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.54, cidr_netmask: 24}
 
+  # For clients that only read. 'muster example' keeps it if you give a second address.
+  reader-address:
+    agent: ocf:heartbeat:IPaddr2
+    parameters: {ip: 192.0.2.55, cidr_netmask: 24}
+
 constraints:
+  location:
+    # It is on a standby that is in sync, and on the primary while there is none.
+    - {resource: reader-address, rule: not_defined postgres-reader, score: -INFINITY}
+    - {resource: reader-address, rule: postgres-reader eq standby, score: INFINITY}
   colocation:
     - {resource: primary-address, with: postgres-clone, with-role: Promoted}
   order:

@@ -6,47 +6,61 @@ import { stepsOf } from "../../harness/guide.ts";
 import { ensure } from "../checks.ts";
 import { LAB_DIR, lab, must, on, until } from "../machines.ts";
 import { VIP } from "../services.ts";
-import { type Database, primaryOf, streams } from "./client.ts";
+import { type Database, LAB_STATE, primaryOf, streams } from "./client.ts";
 
 export const NODES = ["node1", "node2", "node3"];
 const STEPS = stepsOf(
   readFileSync(`${import.meta.dir}/../../../packaging/docs/database.md`, "utf8"),
 );
 const PACKAGES =
-  "adduser resource-agents postgresql perl python3 fence-agents-common curl bzip2 haproxy patroni python3-etcd etcd-server";
+  "adduser resource-agents postgresql perl python3 fence-agents-common curl bzip2 haproxy patroni python3-etcd etcd-server pgbouncer pgbackrest";
 
-/** The lab's root with PostgreSQL and Patroni. PAF is installed after muster, which it needs in place of Pacemaker. */
+/** The lab's root with PostgreSQL and Patroni. */
 export function databaseRoot(): string {
   const built = lab("rootfs", "pgdb", ...PACKAGES.split(" "));
   ensure(built.ok, built.out);
   const setup = join(LAB_DIR, `${process.env["LAB_ID"]}-database.sh`);
   writeFileSync(
     setup,
-    `set -e; cat >/etc/resolv.conf <<'X'\n${readFileSync("/etc/resolv.conf", "utf8")}\nX
-    NEEDRESTART_SUSPEND=1 apt-get -qq -y --no-install-recommends install resource-agents-paf >/dev/null
-    rm /etc/resolv.conf; systemctl -q disable etcd patroni; pg_dropcluster 17 main`,
+    "set -e; systemctl -q disable etcd patroni pgbouncer; pg_dropcluster 17 main",
   );
   process.env["LAB_SETUP"] = setup;
   return "pgdb";
 }
 
 /** As Debian's package does, so that each node has a database system of its own. The client may connect. */
-export function createDatabase(node: string): void {
+export function createDatabase(node: string, port = 5432): void {
   must(
     node,
-    `pg_createcluster --start 17 main -- --no-sync &&
+    `pg_createcluster --start --port ${port} 17 main -- --no-sync &&
     echo 'host postgres app samenet trust' >>/etc/postgresql/17/main/pg_hba.conf`,
   );
 }
 
-export function setUpByGuide(nodes: readonly string[]): void {
-  const steps = STEPS.filter(({ heading }) => /Set it up/.test(heading));
-  for (const { command } of steps.filter((step) => !step.command.startsWith("apt")))
+/** Those under a heading of the guide, for the lab. */
+export function commandsOf(heading: string): string[] {
+  return STEPS.filter((step) => step.heading === heading && !step.command.startsWith("apt")).map(
+    ({ command }) =>
+      command.replace("/srv/backups", "/lab/backups").replace(/^muster apply/, "$& --yes"),
+  );
+}
+
+export function setUpByGuide(nodes: readonly string[], addresses = [VIP]): void {
+  for (const command of commandsOf("Set it up"))
     for (const node of command.startsWith("systemctl") ? nodes : ["node1"])
-      must(
-        node,
-        `cd /tmp; ${command.replaceAll("192.0.2.54", VIP).replace(/^muster apply/, "$& --yes")}`,
-      );
+      must(node, `cd /tmp; ${command.replace("192.0.2.54", addresses.join())}`);
+}
+
+/** Debian's package depends on Pacemaker, so it is only unpacked. */
+export function installPaf(): void {
+  const root = join(LAB_DIR, "rootfs/pgdb");
+  const script = `set -e; cp /etc/resolv.conf ${root}/etc/resolv.conf
+    chroot ${root} sh -c 'cd /var/tmp; ls resource-agents-paf_* || { apt-get -qq update; apt-get -qq download resource-agents-paf; }'
+    rm ${root}/etc/resolv.conf; cp ${root}/var/tmp/resource-agents-paf_*.deb ${LAB_STATE}/fence/paf.deb`;
+  const { success, stderr } = Bun.spawnSync(["sh", "-c", script]);
+  ensure(success, `${stderr}`);
+  for (const node of NODES)
+    must(node, "dpkg -x /lab/paf.deb /tmp/paf; cp -r /tmp/paf/usr/lib/ocf /usr/lib");
 }
 
 export function statusOn(node: string): Overview | null {

@@ -23,6 +23,8 @@ alerts: {notify: {path: "muster:incidents"}}`;
 const MONITOR = "operations: [{name: monitor, interval: 30s}]";
 const WEB = `web: {agent: "ocf:pacemaker:Dummy"}`;
 const FENCE = `fence: {agent: "stonith:fence_sandbox", parameters: {pcmk_host_list: "node1,node2,node3,far1"}}`;
+/** As the agent publishes it. */
+const READERS = `nodes: {${["node1", "node2", "node3"].map((node) => `${node}: {attributes: {postgres-reader: standby}}`)}}`;
 const SECRETS = {
   variables: { IPMI_PASSWORD: "a" },
   files: { "secrets/pdu-community": "c" },
@@ -31,7 +33,7 @@ const SECRETS = {
 test.each([
   ["haproxy", example("haproxy").replace("resources:", `$&\n  ${FENCE}`)],
   ["pgsql", example("database")],
-  ["database", example("postgresql").replace("resources:", `$&\n  ${FENCE}`)],
+  ["database", example("postgresql").replace("resources:", `${READERS}\n$&\n  ${FENCE}`)],
   ["file-server", example("nfs").replace("resources:", `$&\n  ${FENCE}`)],
   ["galera", example("galera").replace("resources:", `$&\n  ${FENCE}`)],
   ["openstack", example("openstack")],

@@ -1,4 +1,4 @@
-# ocf:muster:postgresql: PAF's agent, with nodes that set themselves up and rejoin by themselves.
+# ocf:muster:postgresql is a command of the executable (cmd/postgresql). This file only describes it, and calls it.
 
 # parameter NAME TYPE DEFAULT SHORT LONG
 parameter() {
@@ -17,8 +17,7 @@ meta_data() {
 <resource-agent name="postgresql" version="1.0">
 <version>1.1</version>
 <longdesc lang="en">
-Runs PostgreSQL with streaming replication, as a promotable clone with notify=true. PAF's agent
-pgsqlms, which must be installed, monitors, demotes and promotes the servers. This agent sets up
+Runs PostgreSQL with streaming replication, as a promotable clone with notify=true. The agent sets up
 the replication, brings crashed and empty nodes back, measures the lag, and holds a promotion back
 while an absent node may have commits that no other has. See 'muster help database'.
 </longdesc>
@@ -54,3 +53,19 @@ $(
 </resource-agent>
 END
 }
+
+case $ACTION in
+    meta-data) meta_data; exit $OCF_SUCCESS ;;
+    start | stop | monitor | promote | demote | validate-all) ;;
+    notify)
+        # A switch waits for each notification, so those that the agent does not need end here.
+        case $OCF_RESKEY_CRM_meta_notify_type-$OCF_RESKEY_CRM_meta_notify_operation in
+            pre-promote | pre-demote) ;;
+            *) exit $OCF_SUCCESS ;;
+        esac
+        ;;
+    *) unimplemented "start|stop|monitor|promote|demote|notify|validate-all|meta-data" ;;
+esac
+export HA_RSCTMP
+# shellcheck disable=SC2086
+exec ${MUSTER_COMMAND:-muster} postgresql-agent "$ACTION"

@@ -1,0 +1,209 @@
+/** Copies and rewinds. Each can be killed at any moment. Nothing here deletes a database: what is in the way is set aside. */
+import { existsSync, renameSync, rmdirSync, rmSync, statfsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { lsnText, segmentOf } from "../../internal/postgresql/mod.ts";
+import { setState } from "./cluster.ts";
+import { labelIn, readControl, timelineName, writeMark } from "./data.ts";
+import { Failure, type Instance, namesIn, textOf } from "./instance.ts";
+import type { Progress } from "./position.ts";
+import { stopServer } from "./processes.ts";
+import { ask, asOwner, complaintIn, must, outputOf, program, writeDurably } from "./programs.ts";
+
+const MEBIBYTE = 2 ** 20;
+const STOP_MS = 600_000;
+const QUERY_MS = 120_000;
+const PROGRESS_MS = 3_000;
+const KEPT_OUTPUT = 4_000;
+
+/** The primary that the cluster has promoted. */
+export interface Primary {
+  connection: string;
+  timeline: number;
+  lsn: number;
+  history: string;
+}
+
+export async function askPrimary(
+  db: Instance,
+  { connection }: Primary,
+  statement: string,
+): Promise<string> {
+  return outputOf(
+    await ask(db, `${connection} dbname=postgres`, [statement], { timeoutMs: QUERY_MS }),
+  );
+}
+
+/** As root, since the owner may not be able to write into the folder above. */
+export function makeFolder({ owner }: Instance, folder: string): void {
+  if (existsSync(folder)) return;
+  const words = ["install", "-d", "-o", `${owner.uid}`, "-g", `${owner.gid}`, "-m", "700", folder];
+  const { success, stderr } = Bun.spawnSync(words);
+  if (!success) throw new Failure(complaintIn(stderr.toString()));
+}
+
+export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise<void> {
+  const { datadir, aside } = db;
+  for (const left of ["copy", "outdated"])
+    rmSync(join(aside, left), { recursive: true, force: true });
+  if (existsSync(datadir) && Bun.spawnSync(["mountpoint", "-q", datadir]).success)
+    throw new Failure(`${datadir} is a mount point; put the data into a folder below it`);
+  const size = Number(
+    await askPrimary(
+      db,
+      primary,
+      `select sum(pg_database_size(oid))::bigint / ${MEBIBYTE} from pg_database`,
+    ),
+  );
+  makeFolder(db, aside);
+  const { bavail, bsize } = statfsSync(aside);
+  const free = Math.floor((bavail * bsize) / MEBIBYTE);
+  if (free <= size * 1.1 + 64)
+    throw new Failure(
+      `${size} MiB are to be copied, and ${free} MiB are free; delete old data in ${aside}, or see 'muster help database'`,
+    );
+}
+
+/** The old data stay in place until the copy is complete. `areWorthless`: they are a copy that has never replicated. */
+export async function copy(db: Instance, primary: Primary, areWorthless: boolean): Promise<void> {
+  const { datadir, aside } = db;
+  const fresh = join(aside, "copy");
+  await setState(db, "copying 0");
+  const options = ["-d", primary.connection, "-D", fresh, "-w", "--checkpoint=fast", "--progress"];
+  const copier = Bun.spawn({
+    ...asOwner(db, [program(db, "pg_basebackup"), ...options]),
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  let [said, toldMs] = ["", performance.now()];
+  for await (const chunk of copier.stderr) {
+    said = (said + Buffer.from(chunk).toString()).slice(-KEPT_OUTPUT);
+    if (performance.now() - toldMs < PROGRESS_MS) continue;
+    toldMs = performance.now();
+    await setState(db, `copying ${/.*\((\d+)%\)/s.exec(said)?.[1] ?? 0}`).catch(console.error);
+  }
+  if ((await copier.exited) !== 0) throw new Failure(complaintIn(said));
+  await markAsOurs(db, primary, fresh);
+  await stopServer(db, STOP_MS);
+  const stamp = new Date().toISOString().replace(/[-:]|\.\d+/g, "");
+  if (namesIn(datadir).length > 0)
+    renameSync(datadir, join(aside, areWorthless ? "outdated" : `data-${stamp}`));
+  else if (existsSync(datadir)) rmdirSync(datadir);
+  rmSync(join(aside, "rewind"), { force: true });
+  renameSync(fresh, datadir);
+  Bun.spawnSync(["sync", aside, dirname(aside)]);
+  rmSync(join(aside, "outdated"), { recursive: true, force: true });
+}
+
+/** Unlike a restored backup, these data have all that the node has ever acknowledged, as soon as the server opens. */
+function markAsOurs(db: Instance, { timeline }: Primary, folder: string): Promise<void> {
+  return writeMark(db, { role: "follows", timeline, label: labelIn(folder) ?? "" }, folder);
+}
+
+/** The number of commits after the fork; null if the log cannot be read. */
+export async function countCommits(
+  db: Instance,
+  { position, replayed }: Progress,
+  fork: number,
+): Promise<number | null> {
+  const range = ["-t", `${position.timeline}`, "-s", lsnText(fork), "-e", lsnText(replayed)];
+  const words = [
+    program(db, "pg_waldump"),
+    "-p",
+    join(db.datadir, "pg_wal"),
+    "-r",
+    "Transaction",
+    ...range,
+  ];
+  const dump = Bun.spawn({ ...asOwner(db, words), stdio: ["ignore", "pipe", "ignore"] });
+  let [count, rest] = [0, ""];
+  for await (const chunk of dump.stdout) {
+    const lines = (rest + Buffer.from(chunk).toString("latin1")).split("\n");
+    rest = lines.pop()!;
+    count += lines.filter((line) => /desc: (COMMIT|PREPARE)/.test(line)).length;
+  }
+  return (await dump.exited) === 0 ? count : null;
+}
+
+async function keepDivergedLog(
+  db: Instance,
+  { position, replayed }: Progress,
+  fork: number,
+): Promise<void> {
+  const { segmentBytes } = await readControl(db);
+  const [first, last] = [segmentOf(fork, segmentBytes), segmentOf(replayed, segmentBytes)];
+  const isNeeded = (name: string): boolean =>
+    name.endsWith(".history") ||
+    (/^[\dA-F]{24}$/.test(name) && name.slice(8) >= first && name.slice(8) <= last);
+  const log = join(db.datadir, "pg_wal");
+  const kept = join(db.aside, `log-${position.timeline}-${lsnText(fork).replace("/", "-")}`);
+  makeFolder(db, db.aside);
+  const script = 'mkdir -p "$0" && cd "$1" && xargs -r cp -t "$0" && find "$0" -exec sync {} +';
+  await must(db, ["sh", "-c", script, kept, log], {
+    input: `${namesIn(log).filter(isNeeded).join("\n")}\n`,
+  });
+}
+
+/** If it fails or is interrupted, its mark leads to a copy. */
+export async function rewind(
+  db: Instance,
+  primary: Primary,
+  own: Progress,
+  fork: number,
+): Promise<void> {
+  const { datadir, aside } = db;
+  await stopServer(db, STOP_MS);
+  await keepDivergedLog(db, own, fork);
+  await writeDurably(db, join(aside, "rewind"), "begun");
+  Bun.spawnSync(["sync", dirname(aside)]);
+  const source = `${primary.connection} dbname=postgres`;
+  await must(db, [
+    program(db, "pg_rewind"),
+    "-D",
+    datadir,
+    "--source-server",
+    source,
+    "--no-ensure-shutdown",
+  ]);
+  // The replay begins at the last common checkpoint, which the primary may no longer have.
+  const first = /^START WAL LOCATION.*\(file .{8}(\w+)\)/m.exec(
+    textOf(join(datadir, "backup_label")),
+  )?.[1];
+  if (!namesIn(join(datadir, "pg_wal")).some((name) => name.slice(8) === first))
+    throw new Failure("the log that the rewound server needs is gone");
+  await markAsOurs(db, primary, datadir);
+  await writeDurably(db, join(aside, "rewind"), `${primary.timeline}`);
+}
+
+/**
+ * The log ends with the beginning of a record that the old primary never completed. If that reaches into the next file,
+ * PostgreSQL waits for its rest, and pg_rewind sees nothing to undo. A length of zero makes it the end of the log.
+ */
+export async function cutTornRecord(db: Instance, own: Progress, fork: number): Promise<void> {
+  await stopServer(db, STOP_MS);
+  await keepDivergedLog(db, own, fork);
+  const { leastEnd, segmentBytes } = await readControl(db);
+  if (leastEnd > fork) return;
+  const file = join(
+    db.datadir,
+    "pg_wal",
+    timelineName(own.position.timeline) + segmentOf(fork, segmentBytes),
+  );
+  const place = [`of=${file}`, "bs=1", "count=4", `seek=${fork % segmentBytes}`];
+  await must(db, ["dd", "if=/dev/zero", ...place, "conv=notrunc,nocreat,fsync", "status=none"]);
+}
+
+/** Whether the primary has already removed the part of the log that this node needs next. */
+export async function isTooOld(db: Instance, primary: Primary, lsn: number): Promise<boolean> {
+  const { segmentBytes } = await readControl(db);
+  const oldest = await askPrimary(
+    db,
+    primary,
+    `select min(substr(name, 9) collate "C") from pg_ls_dir('pg_wal', false, false) name where name ~ '^[0-9A-F]{24}$'`,
+  );
+  return oldest > segmentOf(lsn, segmentBytes);
+}
+
+export async function createDatabase(db: Instance): Promise<void> {
+  makeFolder(db, db.datadir);
+  const options = ["--locale=C.UTF-8", "--auth-local=peer", "--auth-host=scram-sha-256"];
+  await must(db, [program(db, "initdb"), "-D", db.datadir, ...options]);
+}

@@ -1,0 +1,47 @@
+/**
+ * What must a node do before it may follow the primary?
+ *
+ * 1. It connects only once its log is known to be a part of the primary's. One that has diverged would acknowledge commits
+ *    that it does not have. The histories show that only for a log that came from the cluster's primaries (`origin.ts`).
+ * 2. Commits are undone without a question only if no client can have been told of them. That is so if every promotion since
+ *    the node's timeline was proven, because each then began with all acknowledged commits.
+ * 3. A database that somebody has used is replaced only by an order, or if our own rewind has already spoilt it.
+ */
+import type { Position } from "./position.ts";
+import type { Promotion } from "./record.ts";
+
+export interface Return {
+  record: Promotion;
+  own: Position;
+  /** "begun" while a rewind changes the data, and then the primary's timeline until the server has caught up. */
+  rewind: string;
+  /** The last timeline that was begun on a log from outside, or 0. The primary's history says nothing sure of earlier ones. */
+  adopted: number;
+  /** The administrator has ordered it to rejoin. */
+  isOrdered: boolean;
+  /** Up to here the histories agree. */
+  fork: number;
+  replayed: number;
+  /** How many commits it has after the fork. Undefined before they are counted, and null if they cannot be. */
+  commits?: number | null | undefined;
+}
+
+/** count: count the commits, and ask again. foreign, diverged: wait for an order. */
+type Step = "follow" | "rewind" | "copy" | "wait" | "count" | "foreign" | "diverged";
+
+export function stepOfReturn(facts: Return): Step {
+  const { record, own, rewind, isOrdered, commits } = facts;
+  if (own.kind === "empty" || own.kind === "unused") return "copy";
+  if (own.kind !== "used") {
+    // A rewound server opens only once it has fetched what the primary wrote during the rewind.
+    if (own.kind === "starting" && rewind === `${record.timeline}`) return "follow";
+    return rewind !== "" || (own.kind === "broken" && isOrdered) ? "copy" : "wait";
+  }
+  if (own.system !== record.system) return isOrdered ? "copy" : "foreign";
+  if (own.origin === "outside" || own.timeline < facts.adopted)
+    return isOrdered ? "copy" : "diverged";
+  if (facts.replayed <= facts.fork) return "follow";
+  const isProven = own.timeline >= record.unproven && own.timeline < record.timeline;
+  if ((isProven && own.origin === "cluster") || commits === 0 || isOrdered) return "rewind";
+  return commits === undefined ? "count" : "diverged";
+}
