@@ -369,6 +369,59 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     db.sql(next, "select pg_drop_replication_slot('changes')");
   },
 
+  async "from version 17 on, a subscriber gets every row through two crashes"(db) {
+    let [primary] = await db.whole();
+    if (Number(db.sql(primary, "show server_version_num")) < 170000) return;
+    const home = db.home("subscriber");
+    db.run("initdb", "-N", "-D", join(home, "data"));
+    const settings = [
+      "listen_addresses = ''",
+      `unix_socket_directories = '${home}'`,
+      `port = ${PORT}`,
+      "wal_retrieve_retry_interval = 500ms",
+    ];
+    appendFileSync(join(home, "data/postgresql.conf"), `${settings.join("\n")}\n`);
+    db.byHand("subscriber", "start");
+    try {
+      db.sql(primary, "create publication changes for table written");
+      const source = `host=${NODES.map((node) => db.home(node))} port=${PORT} dbname=postgres target_session_attrs=read-write`;
+      db.sql(
+        "subscriber",
+        "create table written (n int)",
+        `create subscription changes connection '${source}' publication changes with (failover)`,
+      );
+      const rows = "select count(*), sum(n) from written";
+      for (let crashes = 0; ; crashes++) {
+        await db.until("the standbys have the slot", () => {
+          db.write(primary);
+          const copies =
+            "select count(*) from pg_replication_slots where synced and not temporary and slot_name = 'changes'";
+          return NODES.every((node) => node === primary || db.sql(node, copies) === "1");
+        });
+        await db.whole();
+        await db.until(
+          "the subscriber has every row",
+          () => db.sql("subscriber", rows) === db.sql(primary, rows),
+        );
+        if (crashes === 2) break;
+        for (let row = 0; row < 5; row++) db.write(primary);
+        db.cluster.sandbox("kill", primary);
+        await db.until("a failover", () => {
+          const others = NODES.filter((node) => node !== primary);
+          const next = others.find((node) => db.sql(node, "select pg_is_in_recovery()") === "f");
+          primary = next ?? primary;
+          return next !== undefined;
+        });
+      }
+      db.sql("subscriber", "drop subscription changes");
+      await db.until("no slot is left", () =>
+        NODES.every((node) => db.sql(node, "select count(*) from pg_replication_slots") === "0"),
+      );
+    } finally {
+      db.byHand("subscriber", "stop");
+    }
+  },
+
   async "a standby from an old backup catches up from the archive"(db) {
     const [primary, restored] = await db.whole();
     const [copies, data] = [db.hasCopied(restored), join(db.home(restored), "data")];
