@@ -18,12 +18,9 @@ import { userInfo } from "node:os";
 import { dirname, join } from "node:path";
 import type { Overview } from "../../internal/status/mod.ts";
 import { Cluster } from "../harness/cluster.ts";
+import { POSTGRESQL_BINDIR as BINDIR } from "../harness/postgresql.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
-const DEBIAN = "/usr/lib/postgresql";
-const BINDIR =
-  process.env["POSTGRESQL_BINDIR"] ??
-  join(DEBIAN, existsSync(DEBIAN) ? readdirSync(DEBIAN).sort().at(-1)! : "", "bin");
 const NET = Number(process.env["POSTGRESQL_NET"] ?? 110);
 /** Chooses among the steps after the first. */
 const ONLY = new RegExp(process.env["ONLY"] ?? "");

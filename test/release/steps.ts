@@ -1,6 +1,7 @@
 /** The gate: what each release has to pass, within two hours on two cores. Each command runs in bash, from the top of the repository. */
 import { existsSync } from "node:fs";
 import { clusterOwner } from "../../internal/host/os/ownership.ts";
+import { POSTGRESQL_BINDIR } from "../harness/postgresql.ts";
 import { unusable } from "../lab/machines.ts";
 import { RELEASES } from "../upgrade/packages.ts";
 
@@ -24,6 +25,10 @@ const shared: Need = () =>
     : "MUSTER_SHARED must name the folder with the recordings of the originals";
 const clusterUser: Need = () =>
   clusterOwner() === null ? "the user hacluster and the group haclient must exist" : null;
+const postgresql: Need = () =>
+  existsSync(`${POSTGRESQL_BINDIR}/postgres`)
+    ? null
+    : "the package postgresql must be installed, or POSTGRESQL_BINDIR must name its programs";
 export const programs = (...names: string[]): Need[] =>
   names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
 export const libraries = (...names: string[]): Need[] =>
@@ -67,6 +72,7 @@ const withOriginals = (name: string, command: string): Step => ({
   needs: [
     unusable,
     clusterUser,
+    postgresql,
     ...programs("chromium", "xmllint", "bzip2", "nft", "cc", "ping", "promtool", "pk12util"),
     ...libraries("liblzo2.so.2", "liblz4.so.1"),
   ],
