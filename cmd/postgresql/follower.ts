@@ -6,7 +6,7 @@ import { historyFile, readMark, rewindMark, writeMark } from "./data.ts";
 import { Failure, hasNote, type Instance, note, noted, textOf } from "./instance.ts";
 import type { Progress } from "./position.ts";
 import { stopServer } from "./processes.ts";
-import { isFull, must, outputOf, psqlWords, run } from "./programs.ts";
+import { isRefused, must, outputOf, psqlWords, run } from "./programs.ts";
 import {
   askPrimary,
   copy,
@@ -167,7 +167,8 @@ export class Follower {
     const question = ["select timeline_id from pg_control_checkpoint()"];
     const words = psqlWords(db, `${primary.connection} dbname=postgres`, question);
     const answer = await run(db, words, { timeoutMs: QUERY_MS });
-    if (isFull(answer) && (await this.#holdsCommitsUp(primary))) return this.#copy(primary, false);
+    if (isRefused(answer) && (await this.#holdsCommitsUp(primary)))
+      return this.#copy(primary, false);
     if (!(await this.#attempt("rewind", async () => outputOf(answer)))) return "idle";
     this.#fullSinceMs = null;
     // pg_rewind sees the new timeline only after the primary's first checkpoint.

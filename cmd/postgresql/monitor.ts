@@ -6,11 +6,14 @@ import { readMark, writeMark } from "./data.ts";
 import { Failure, hasNote, type Instance, noted } from "./instance.ts";
 import { lead } from "./primary.ts";
 import { isRejoining, isRunning, startRejoining } from "./processes.ts";
-import { ask, complaintIn, isFull, localServer, readiness } from "./programs.ts";
+import { ask, complaintIn, localServer, readiness } from "./programs.ts";
 import { followSlots } from "./slots.ts";
 import { commonRemarks, publishRemarks, SURVEY, type Survey } from "./survey.ts";
 
 const RETRY_MS = 500;
+/** `ask` ends with a connection for replication, so a full server names max_wal_senders, in whichever language it speaks. */
+const TURNED_AWAY =
+  /max_wal_senders|pg_hba\.conf|too many clients|slots are reserved|authentication|no password/;
 
 export async function monitor(db: Instance): Promise<number> {
   if (!hasNote(db, "paths")) {
@@ -38,8 +41,7 @@ async function askServer(db: Instance): Promise<Survey | string> {
     const answer = await ask(db, localServer(db), [SURVEY]);
     if (answer.code === 0) return JSON.parse(answer.output);
     const complaint = complaintIn(answer.errors);
-    if (isFull(answer) || /max_wal_senders|pg_hba\.conf|authentication|no password/.test(complaint))
-      return complaint.replace(/^.*FATAL: +/, "");
+    if (TURNED_AWAY.test(complaint)) return complaint.replace(/^.*FATAL: +/, "");
     const state = await readiness(db);
     if (state === "rejecting") continue;
     // The survey reads the files too, and only a server that cannot even answer this has failed.

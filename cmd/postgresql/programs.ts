@@ -87,9 +87,9 @@ export function psqlWords(db: Instance, connection: string, statements: string[]
   return [program(db, "psql"), "-XqAtw", "-v", "ON_ERROR_STOP=1", "-d", connection, ...commands];
 }
 
-/** The server has room for no more clients. */
-export function isFull({ errors }: Ran): boolean {
-  return /too many clients|connection slots are reserved/.test(errors);
+/** By psql's exit code, because the server gives its reason in the language of lc_messages. */
+export function isRefused({ code }: Ran): boolean {
+  return code === 2;
 }
 
 /**
@@ -102,9 +102,8 @@ export async function ask(
   statements: string[],
   options?: Options,
 ): Promise<Ran> {
-  const NOT_CONNECTED = 2;
   const ran = await run(db, psqlWords(db, connection, statements), options);
-  if (ran.code !== NOT_CONNECTED || !ran.errors.includes("FATAL")) return ran;
+  if (!isRefused(ran)) return ran;
   return run(db, psqlWords(db, `${connection} replication=database`, statements), options);
 }
 

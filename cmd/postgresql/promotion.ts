@@ -29,7 +29,7 @@ import { readControl, skipTimelinesBefore, timelineName, writeMark } from "./dat
 import { Failure, hasNote, type Instance, note, noted, notified } from "./instance.ts";
 import { positionsOf, readProgress, readSituation } from "./position.ts";
 import { isRunning, startRejoining, stopRejoining, stopServer, until } from "./processes.ts";
-import { literal, must, run, sql } from "./programs.ts";
+import { literal, must, program, run, sql } from "./programs.ts";
 import { expectPromotion } from "./rejoin.ts";
 import { resumePrimary } from "./server.ts";
 import { changeSettings } from "./settings.ts";
@@ -154,7 +154,9 @@ export async function promote(db: Instance): Promise<void> {
   for (const name of ["positions", "role-exists", "uses-archive"] as const) note(db, name, null);
   if (resumes) await resumePrimary(db);
   await prepareSlots(db, record.holders);
-  if (!resumes) await sql(db, `select pg_promote(true, ${Math.ceil(db.timeoutMs / 1000)})`);
+  // A query with pg_promote() would hold a snapshot, and be cancelled if the replay of a backlog conflicts with that.
+  const waiting = ["-w", "-t", `${Math.ceil(db.timeoutMs / 1000)}`];
+  if (!resumes) await must(db, [program(db, "pg_ctl"), "-D", db.datadir, ...waiting, "promote"]);
   if ((await sql(db, "select pg_is_in_recovery()")) !== "f")
     throw new Failure("PostgreSQL has not ended its recovery");
   note(db, "promoted");

@@ -25,7 +25,6 @@ import { isRunning } from "./processes.ts";
 import { sql } from "./programs.ts";
 import { createDatabase } from "./repairs.ts";
 import { markStoppedData, restingPosition, startStandby } from "./server.ts";
-import { readOwnSetting } from "./settings.ts";
 import { SURVEY } from "./survey.ts";
 
 /** A change of a public attribute makes the cluster plan again. So for this long, none is made beside a promotion. */
@@ -119,7 +118,6 @@ class Rejoiner {
     const mayRest =
       !hasPrimary &&
       (await restingPosition(db, control, record)) !== null &&
-      (await readOwnSetting(db, "port")).code === 0 &&
       !(record !== null && (await isOrdered(db, "promote", record)));
     if (!mayRest) await startStandby(db, control);
   }

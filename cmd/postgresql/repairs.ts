@@ -1,10 +1,10 @@
 /** Copies and rewinds. Each can be killed at any moment. Nothing here deletes a database: what is in the way is set aside. */
-import { existsSync, renameSync, rmdirSync, rmSync, statfsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, renameSync, rmdirSync, rmSync, statfsSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { lsnText, segmentOf } from "../../internal/postgresql/mod.ts";
 import { setState } from "./cluster.ts";
 import { labelIn, readControl, timelineName, writeMark } from "./data.ts";
-import { Failure, type Instance, namesIn, textOf } from "./instance.ts";
+import { Failure, type Instance, namesIn, parameter, textOf } from "./instance.ts";
 import type { Progress } from "./position.ts";
 import { stopServer } from "./processes.ts";
 import { ask, asOwner, complaintIn, must, outputOf, program, writeDurably } from "./programs.ts";
@@ -33,6 +33,29 @@ export async function askPrimary(
   );
 }
 
+/**
+ * Root creates and renames the folder of the data, whose path the database's owner can choose in postgresql.conf or by a link.
+ * So it has to be a place that this user has already, or one that the resource names.
+ */
+export function ensureOwnFolder({ datadir, aside, owner }: Instance): void {
+  const ownerOf = (path: string): number | undefined =>
+    statSync(path, { throwIfNoEntry: false })?.uid;
+  const nearest = (path: string): string => (existsSync(path) ? path : nearest(dirname(path)));
+  if (existsSync(aside) && ownerOf(aside) !== owner.uid)
+    throw new Failure(
+      `${aside} does not belong to ${owner.name}; change its owner, or move it away`,
+    );
+  const isNamed = ["datadir", "pgdata"].some(
+    (name) => parameter(name) !== "" && resolve(parameter(name)) === datadir,
+  );
+  // An interrupted copy can leave only the folder beside the data.
+  const found = !existsSync(datadir) && existsSync(aside) ? aside : nearest(datadir);
+  if (!isNamed && ownerOf(found) !== owner.uid)
+    throw new Failure(
+      `${found} does not belong to ${owner.name}; give that user the folder ${datadir}, or name it in the parameter datadir`,
+    );
+}
+
 /** As root, since the owner may not be able to write into the folder above. */
 export function makeFolder({ owner }: Instance, folder: string): void {
   if (existsSync(folder)) return;
@@ -43,6 +66,7 @@ export function makeFolder({ owner }: Instance, folder: string): void {
 
 export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise<void> {
   const { datadir, aside } = db;
+  ensureOwnFolder(db);
   for (const left of ["copy", "outdated"])
     rmSync(join(aside, left), { recursive: true, force: true });
   if (existsSync(datadir) && Bun.spawnSync(["mountpoint", "-q", datadir]).success)
@@ -83,6 +107,7 @@ export async function copy(db: Instance, primary: Primary, areWorthless: boolean
   if ((await copier.exited) !== 0) throw new Failure(complaintIn(said));
   await markAsOurs(db, primary, fresh);
   await stopServer(db, STOP_MS);
+  ensureOwnFolder(db);
   const stamp = new Date().toISOString().replace(/[-:]|\.\d+/g, "");
   if (namesIn(datadir).length > 0)
     renameSync(datadir, join(aside, areWorthless ? "outdated" : `data-${stamp}`));
@@ -203,6 +228,7 @@ export async function isTooOld(db: Instance, primary: Primary, lsn: number): Pro
 }
 
 export async function createDatabase(db: Instance): Promise<void> {
+  ensureOwnFolder(db);
   makeFolder(db, db.datadir);
   const options = ["--locale=C.UTF-8", "--auth-local=peer", "--auth-host=scram-sha-256"];
   await must(db, [program(db, "initdb"), "-D", db.datadir, ...options]);

@@ -23,10 +23,16 @@ import {
   readMark,
   writeMark,
 } from "./data.ts";
-import { Failure, type Instance, namesIn, note, textOf } from "./instance.ts";
+import { Failure, type Instance, namesIn, note, noted, textOf } from "./instance.ts";
 import { isRunning } from "./processes.ts";
 import { asOwner, complaintIn, must, program, run } from "./programs.ts";
-import { debianLogName, majorVersion, settingsFile, writeSettings } from "./settings.ts";
+import {
+  debianLogName,
+  majorVersion,
+  readOwnSetting,
+  settingsFile,
+  writeSettings,
+} from "./settings.ts";
 
 /** pg_rewind and the copying of slots need ordinary connections, even to a primary that is full. */
 const RESERVED_CONNECTIONS = "3";
@@ -34,6 +40,9 @@ const STANDBY_START_MS = 3_000;
 
 /** postgresql.auto.conf overrides our file, and restores and `pg_basebackup -R` write these into it. */
 const LEFT_BY_RESTORES = /^ *(primary_|recovery_target)/m;
+
+/** The options of the last start name `settingsFile`, as with 0.5.0. The resource may have had another id then. */
+const STARTED_BY_AGENT = /"config_file=[^"]*\/postgresql-[^/"]+\/postgresql\.conf"/;
 
 /** A start erases the signs of what was done to the data, so this comes first. */
 export async function markStoppedData(db: Instance, record: Promotion | null): Promise<Control> {
@@ -43,8 +52,16 @@ export async function markStoppedData(db: Instance, record: Promotion | null): P
   const ranAsPrimary =
     ["shut down", "shutting down", "in production"].includes(control.state) ||
     (control.state === "in crash recovery" && !isStandby);
-  const facts = { ranAsPrimary, label: labelIn(db.datadir), newestHistory: newestHistory(db) };
-  const mark = markAtStart({ node: db.node, mark: readAnyMark(db), ...facts }, record);
+  const options = textOf(join(db.datadir, "postmaster.opts"));
+  const data = {
+    node: db.node,
+    mark: readAnyMark(db),
+    ranAsPrimary,
+    wasStartedByHand: options !== "" && !STARTED_BY_AGENT.test(options),
+    label: labelIn(db.datadir),
+    newestHistory: newestHistory(db),
+  };
+  const mark = markAtStart(data, record);
   if (mark !== null) await writeMark(db, mark);
   return control;
 }
@@ -62,6 +79,8 @@ export async function restingPosition(
   const mark = readMark(db);
   const isOurs = system === (record?.system ?? system) && mayResume(mark, timeline, record);
   if (state !== "shut down" || !isOurs || !hasUnloggedTables(db)) return null;
+  // It would be elected, and then not start.
+  if ((await readOwnSetting(db, "port")).code !== 0) return null;
   const range = ["-t", `${timeline}`, "-s", lsnText(checkpoint), "-n", "1"];
   const dump = [program(db, "pg_waldump"), "-p", join(db.datadir, "pg_wal"), ...range];
   const { output } = await run(db, dump);
@@ -88,6 +107,8 @@ export async function startStandby(db: Instance, control: Control): Promise<void
     throw new Failure("a restore to a point in time is not finished; see 'muster help database'");
   await forgetSkippedTimelines(db);
   await must(db, ["touch", join(db.datadir, "standby.signal")]);
+  // A promotion removes only one of the two files, and the other would make the next start a restore.
+  await must(db, ["rm", "-f", join(db.datadir, "recovery.signal")]);
   // A restored backup may need the archive to become consistent.
   note(db, "uses-archive", readMark(db)?.role === "backup" ? "" : null);
   await start(db, control, STANDBY_START_MS);
@@ -100,8 +121,9 @@ export async function resumePrimary(db: Instance): Promise<void> {
 }
 
 async function start(db: Instance, control: Control, patienceMs: number): Promise<void> {
-  const restoreCommand = await prepareSettings(db, control);
-  const options = shell`-c ${`config_file=${settingsFile(db)}`} -c ${`restore_command=${guarded(db, restoreCommand)}`}`;
+  await prepareSettings(db, control);
+  const restoreCommand = noted(db, "restore-command") === "" ? "" : guardedRestore(db.run);
+  const options = shell`-c ${`config_file=${settingsFile(db)}`} -c ${`restore_command=${restoreCommand}`}`;
   const words = ["-D", db.pgdata, "-o", options, "-st", `${Math.ceil(patienceMs / 1000)}`, "start"];
   // The server keeps its output open, so that cannot be a pipe.
   const log = join(db.run, "start.log");
@@ -117,8 +139,7 @@ async function start(db: Instance, control: Control, patienceMs: number): Promis
   throw new Failure(fatalIn(said) ?? (await lastLoggedError(db)) ?? complaintIn(said));
 }
 
-/** Returns the administrator's restore_command. */
-async function prepareSettings(db: Instance, { limits }: Control): Promise<string> {
+async function prepareSettings(db: Instance, { limits }: Control): Promise<void> {
   const automatic = join(db.datadir, "postgresql.auto.conf");
   if (LEFT_BY_RESTORES.test(textOf(automatic)))
     await must(db, ["sed", "-Ei", `s/${LEFT_BY_RESTORES.source}/#&/`, automatic]);
@@ -135,8 +156,8 @@ async function prepareSettings(db: Instance, { limits }: Control): Promise<strin
   if (raised.length > 0) await writeSettings(db);
   note(db, "rules", rules);
   note(db, "restore-command", restoreCommand);
-  await admitRole(db);
-  return restoreCommand;
+  // The administrator may have admitted the role in another way. If not, the standbys say so.
+  await admitRole(db).catch(console.error);
 }
 
 async function configured(db: Instance, name: string): Promise<string> {
@@ -158,10 +179,17 @@ export function withoutPrefixes(errors: string): string {
  * The archive can have timelines that the cluster did not begin, and a server follows the newest that it finds. So it learns of
  * timelines only from the primary. It gets log from the archive only when the agent sees a need, since every failover would
  * otherwise wait for the archive's answers.
+ *
+ * Every user can read the server's command line, so the administrator's command, which may hold a secret, stays in its note.
+ * sed fills in its placeholders, with the values that the server has put into this line.
  */
-function guarded({ run: notes }: Instance, restoreCommand: string): string {
-  if (restoreCommand === "") return "";
-  return `test -e ${notes}/uses-archive || exit 1; case %f in *.history) exit 1 ;; esac; ${restoreCommand}`;
+export function guardedRestore(notes: string): string {
+  const filling = "s|%%%%|\\x01|g; s|%%f|%f|g; s|%%p|%p|g; s|%%r|%r|g; s|\\x01|%%|g";
+  return [
+    `test -e ${notes}/uses-archive || exit 1`,
+    "case %f in *.history) exit 1 ;; esac",
+    `line=$(sed '${filling}' ${notes}/restore-command) && eval "$line"`,
+  ].join("; ");
 }
 
 function fatalIn(log: string): string | undefined {

@@ -28,6 +28,8 @@ interface StoppedData {
   mark: Mark | null;
   /** By its control file, the server was not in recovery when it last ran. */
   ranAsPrimary: boolean;
+  /** Its last start was not the agent's, so its commits have waited for no standby. */
+  wasStartedByHand: boolean;
   /** A digest of its backup_label, if it has one. */
   label: string | null;
   newestHistory: number;
@@ -35,13 +37,16 @@ interface StoppedData {
 
 /** The mark to write before a server starts, which erases the evidence in its control file. */
 export function markAtStart(data: StoppedData, record: Promotion | null): Mark | null {
-  const { node, mark, ranAsPrimary, label, newestHistory } = data;
+  const { node, mark, ranAsPrimary, wasStartedByHand, label, newestHistory } = data;
   const timeline = record?.timeline ?? 0;
   const outside: Mark = { node, role: "outside", timeline };
   const backup: Mark = { node, role: "backup", timeline };
   const isOwn = mark?.node === node;
   if (label !== null) return isOwn && label === mark.label ? mark : backup;
   if (mark !== null && !isOwn) return ranAsPrimary || mark.role === "outside" ? outside : backup;
+  // A former primary that was started by hand can have acknowledged commits of which its successor knows nothing.
+  const isReplaced = (mark?.timeline ?? newestHistory) < timeline;
+  if (ranAsPrimary && wasStartedByHand && isReplaced) return outside;
   // A node whose promotion has failed is still on the timeline of another.
   const mayWrite = mark?.role === "leads" && mark.timeline <= newestHistory;
   if (mark !== null) return ranAsPrimary && !mayWrite ? outside : mark;

@@ -215,7 +215,17 @@ test.each<[string, string, boolean, number, Mark["role"]]>([
   ["a template", "c", true, 1, "outside"],
 ])("without a mark, as 0.5.0 leaves %s", (_, node, ranAsPrimary, newestHistory, role) => {
   const data = { node, mark: null, label: null, ranAsPrimary, newestHistory };
-  expect(markAtStart(data, parsePromotion(THREE))?.role).toBe(role);
+  expect(markAtStart({ ...data, wasStartedByHand: false }, parsePromotion(THREE))?.role).toBe(role);
+});
+
+test.each<[string, string, number, boolean, Mark["role"]]>([
+  ["a replaced primary that has only crashed", "a", 3, false, "leads"],
+  ["a replaced primary that was started by hand", "a", 3, true, "outside"],
+  ["the last primary, which was started by hand", "c", 4, true, "leads"],
+])("%s, with a mark and without", (_, node, timeline, wasStartedByHand, role) => {
+  const data = { node, label: null, ranAsPrimary: true, wasStartedByHand, newestHistory: timeline };
+  for (const mark of [{ node, role: "leads", timeline } as const, null])
+    expect(markAtStart({ ...data, mark }, parsePromotion(THREE))?.role).toBe(role);
 });
 
 test.each([

@@ -14,6 +14,7 @@ interface Data {
   timelines: { id: number; begin: number }[];
   newestHistory: number;
   ranAsPrimary: boolean;
+  wasStartedByHand: boolean;
   isShutDown: boolean;
   label: string | null;
   mark: real.Mark | null;
@@ -95,6 +96,7 @@ export class Model {
     const first = random.pick(this.#nodes);
     const stopped = {
       ranAsPrimary: true,
+      wasStartedByHand: true,
       isShutDown: true,
       label: null,
       mark: null,
@@ -179,6 +181,7 @@ export class Model {
     for (let left = this.#random.between(1, 9); left > 0; left--)
       data.log.push(-++this.#lastRecord);
     Object.assign(data, { ranAsPrimary: true, isShutDown: true, label: null, isTouched: true });
+    data.wasStartedByHand = true;
     this.#count("promotions by hand");
   }
 
@@ -197,6 +200,7 @@ export class Model {
 
   #startStandby(data: Data): void {
     Object.assign(data, { ranAsPrimary: false, isShutDown: false, label: null });
+    data.wasStartedByHand = false;
   }
 
   /** As the other nodes read it. */
@@ -316,6 +320,7 @@ export class Model {
     if (this.#random.chance(0.05)) return this.#crash(node);
     if (!resumes) data.timelines.push({ id: record.timeline, begin: data.log.length });
     Object.assign(data, { newestHistory: record.timeline, ranAsPrimary: true, isShutDown: false });
+    data.wasStartedByHand = false;
     data.log.push(++this.#lastRecord);
     this.#primary = node;
     this.#names = record.holders;

@@ -1,0 +1,57 @@
+/** What the agent does with files and programs, where that needs no server. */
+import { afterAll, expect, test } from "bun:test";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir, userInfo } from "node:os";
+import { join } from "node:path";
+import type { Instance } from "../../../cmd/postgresql/instance.ts";
+import { ask } from "../../../cmd/postgresql/programs.ts";
+import { ensureOwnFolder } from "../../../cmd/postgresql/repairs.ts";
+import { guardedRestore } from "../../../cmd/postgresql/server.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "postgresql-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function instance(datadir: string, uid = userInfo().uid): Instance {
+  const owner = { name: "postgres", uid, gid: userInfo().gid, home: folder };
+  return { bindir: folder, datadir, aside: `${datadir}.muster`, owner } as Instance;
+}
+
+test("a full server is asked as a standby would, in whichever language it refuses", async () => {
+  const psql = `#!/bin/sh
+    case "$*" in *replication=database*) echo 1 ;; *) echo 'ВАЖНО:  слишком много клиентов' >&2; exit 2 ;; esac`;
+  writeFileSync(join(folder, "psql"), psql, { mode: 0o755 });
+  expect(await ask(instance(folder), "", ["select 1"])).toMatchObject({ code: 0, output: "1" });
+});
+
+test("the administrator's restore_command runs from its note, and only for log that is needed", () => {
+  const restore = (file: string): [number, string] => {
+    const values: Record<string, string> = { "%f": file, "%p": "pg_wal/X", "%r": "0", "%%": "%" };
+    const line = guardedRestore(folder).replace(/%[fpr%]/g, (each) => values[each]!);
+    const { exitCode, stdout } = Bun.spawnSync(["sh", "-c", line]);
+    return [exitCode, stdout.toString()];
+  };
+  writeFileSync(join(folder, "restore-command"), `echo secret '%f' "%p" %r 5%%f; exit 7\n`);
+  expect(guardedRestore(folder)).not.toContain("secret");
+  expect(restore("0A")).toEqual([1, ""]);
+  writeFileSync(join(folder, "uses-archive"), "");
+  expect(restore("0A")).toEqual([7, "secret 0A pg_wal/X 0 5%f\n"]);
+  expect(restore("02.history")).toEqual([1, ""]);
+});
+
+test("the folder of the data must be its owner's, or be named by the resource", () => {
+  const [present, absent] = [join(folder, "present"), join(folder, "absent/data")];
+  const other = userInfo().uid + 1;
+  mkdirSync(present);
+  for (const datadir of [present, absent]) {
+    expect(() => ensureOwnFolder(instance(datadir))).not.toThrow();
+    expect(() => ensureOwnFolder(instance(datadir, other))).toThrow("does not belong to postgres");
+  }
+  process.env["OCF_RESKEY_datadir"] = present;
+  try {
+    expect(() => ensureOwnFolder(instance(present, other))).not.toThrow();
+    mkdirSync(`${present}.muster`);
+    expect(() => ensureOwnFolder(instance(present, other))).toThrow("present.muster does not");
+  } finally {
+    delete process.env["OCF_RESKEY_datadir"];
+  }
+});
