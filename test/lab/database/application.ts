@@ -77,6 +77,11 @@ pool_mode = transaction\nignore_startup_parameters = options\nserver_login_retry
     APPLICATION,
     `systemd-run -q -u pgbench -p Restart=always -p RestartSec=1 -p StartLimitIntervalSec=0 ${BIN}/pgbench -nC -c 8 -R 10 -T 3600 ${server}`,
   );
+  // Until the next monitors, the status does not know of the new slot, and calls the standbys in sync without it.
+  const copies = "select count(*) from pg_replication_slots where synced and not temporary";
+  const haveCopies = (): boolean =>
+    NODES.every((node) => node === primary || sql(node, copies).out === "1\n");
+  await until("the standbys have copied the slot", haveCopies, 180, 1000);
 }
 
 /** The subscriber has the primary's rows and no others, pgbench's sums agree, and the log is archived. Returns pgbench's transactions. */
