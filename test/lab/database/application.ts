@@ -39,7 +39,8 @@ export async function startApplication(): Promise<void> {
   const primary = primaryOf(NODES)!;
   const prepared = sql(
     primary,
-    "alter user app replication; grant create on schema public to app; create publication everything for all tables",
+    `alter user app replication; grant create on schema public to app; grant select on all tables in schema public to app;
+    create publication everything for all tables`,
   );
   ensure(prepared.ok, prepared.out);
   install(
@@ -58,7 +59,7 @@ pool_mode = transaction\nignore_startup_parameters = options\nserver_login_retry
   createDatabase(APPLICATION, 5433);
   must(
     APPLICATION,
-    `${BIN}/pg_dump -sOx --no-publications ${server} | runuser -u postgres -- ${BIN}/psql -p 5433 -Xq`,
+    `set -o pipefail; ${BIN}/pg_dump -sOx --no-publications ${server} | runuser -u postgres -- ${BIN}/psql -p 5433 -Xq`,
   );
   for (const setting of [
     "wal_receiver_timeout = '10s'",
