@@ -49,6 +49,20 @@ async function setUp(cluster: Cluster): Promise<void> {
   );
 }
 
+test("with independent recovery, a restart does not wait for an unrelated stop", () =>
+  withCluster({ net: 178 }, async (cluster) => {
+    await setUp(cluster);
+    await sh(
+      cluster,
+      `pcs property set independent-recovery=true load-threshold=0%
+      pcs resource create other ocf:shop:app port=3; crm_resource --wait
+      touch $MUSTER_ROOT/../slow-other; pcs resource disable other
+      timeout 120 pcs resource restart first
+      pcs resource status second | grep Started; pcs resource status other | grep Stopping
+      rm $MUSTER_ROOT/../slow-other`,
+    );
+  }));
+
 async function statusOf(cluster: Cluster, node: string): Promise<Overview> {
   return JSON.parse((await cluster.execAsync(node, "muster", "status", "--json")).output);
 }

@@ -6,6 +6,7 @@ import {
   lastValue,
   NOT_CONNECTED,
 } from "../../../internal/command-support/crm/mod.ts";
+import { within } from "../../../internal/host/os/mod.ts";
 import type { LocalAnswer } from "../../../internal/node/mod.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {
@@ -45,14 +46,24 @@ export async function fail(tool: ToolRun): Promise<number> {
   return ExitCode.OK;
 }
 
-/** Waits, for `--timeout` at most, until the cluster has nothing left to do. */
-export async function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
+const LOOK_AGAIN_MS = 1_000;
+
+/** Waits, for `--timeout` at most, until the cluster has nothing left to do, or until `isEnough` says so. */
+export async function settle(
+  tool: ToolRun,
+  isEnough?: () => Promise<boolean>,
+): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
   const { showingProgress, unlessGivenUp } = await import(
     "../../../internal/command-support/cluster/mod.ts"
   );
   const waiting = callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
-  const answer = await showingProgress(unlessGivenUp(waiting));
+  const untilEnough = async (): Promise<LocalAnswer<"waitIdle">> => {
+    while ((await within(LOOK_AGAIN_MS, waiting)) === null)
+      if (await isEnough?.()) return { ok: true, value: {} };
+    return waiting;
+  };
+  const answer = await showingProgress(unlessGivenUp(isEnough ? untilEnough() : waiting));
   return (
     answer ?? { ok: false, error: { code: ExitCode.TIMEOUT, message: "given up", legacy: -62 } }
   );

@@ -1,6 +1,12 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { ToolError, temporarily } from "../../../internal/command-support/crm/mod.ts";
-import { type Node, type Resource, Role } from "../../../internal/scheduler/mod.ts";
+import {
+  type Node,
+  primitivesOf,
+  type Resource,
+  Role,
+  Ties,
+} from "../../../internal/scheduler/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import {
   namedNode,
@@ -37,14 +43,14 @@ export async function restart(call: ResourceCall): Promise<number> {
     );
   const stopped = await whileStopped(keepStopped, () => {
     output.info(`Waiting for 1 resources to stop:\n * ${id}`);
-    return settled(call);
+    return settled(call, id);
   });
   requireNone(call, `shutdown of ${id}`, active(stopped, bannedFrom));
   output.info(`Waiting for 1 resources to start again:\n * ${id}`);
   requireNone(
     call,
     `restart of ${id}`,
-    notBack(active(call, null), active(await settled(call), null)),
+    notBack(active(call, null), active(await settled(call, id), null)),
   );
   return ExitCode.OK;
 }
@@ -128,10 +134,25 @@ function notBack(before: readonly Resource[], after: readonly Resource[]): Resou
   });
 }
 
-/** The cluster once it is idle, or the time is up: others may keep it busy when we are done. */
-async function settled(call: ResourceCall): Promise<ResourceCall> {
-  if (call.source.kind === "live") await settle(call.tool);
-  return openResourceCall(call.tool);
+/**
+ * The cluster once it is idle, or the time is up: others may keep it busy when we are done.
+ * With independent recovery, the service must not stay down for an unrelated slow operation, so only its tied set counts.
+ */
+async function settled({ tool, source, working }: ResourceCall, id: string): Promise<ResourceCall> {
+  const isEnough = async (): Promise<boolean> => isAtRest(await openResourceCall(tool, true), id);
+  if (source.kind === "live")
+    await settle(tool, working.properties.get("independent-recovery") ? isEnough : undefined);
+  return openResourceCall(tool);
+}
+
+/** Whether nothing is under way or planned for a resource and for those that are tied to it. */
+function isAtRest({ working }: ResourceCall, id: string): boolean {
+  const ties = new Ties(working);
+  return [...working.resourcesById.values()]
+    .filter(({ xml }) => xml.id === id)
+    .flatMap((resource) => ties.setOf(resource))
+    .flatMap(primitivesOf)
+    .every(({ pendingTask, actions }) => !pendingTask && actions.every(({ optional }) => optional));
 }
 
 /** Sets target-role, also where a member has its own; the function returned puts back what was. */
