@@ -1,6 +1,6 @@
 /** The manual's list of findings, made from the tables. `bun test/reference.ts` writes it. */
 import { CHECKS } from "../internal/check/mod.ts";
-import { FINDINGS } from "../internal/status/mod.ts";
+import { FINDINGS, type FindingRow } from "../internal/status/mod.ts";
 
 const STATE_HEAD = `### The present state
 
@@ -21,7 +21,7 @@ export function findingLists(): string {
     ),
   ]);
   const states = bySeverity(
-    Object.entries(FINDINGS).map(([kind, [severity, basis]]) => [
+    Object.entries<FindingRow>(FINDINGS).map(([kind, { severity, basis }]) => [
       basis === "guessed" ? basis : severity,
       `\`${kind}\``,
     ]),

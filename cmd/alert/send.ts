@@ -3,7 +3,6 @@ import {
   alarmOf,
   gravestOf,
   kindOf,
-  needsReason,
   type Reason,
   reasonsOf,
   reportOf,
@@ -19,7 +18,7 @@ import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { keepChecked } from "../../internal/command-support/status/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
 import type { Look, LookAnswer } from "../../internal/node/mod.ts";
-import { type Finding, judge, type Overview } from "../../internal/status/mod.ts";
+import { type Finding, isUnexplained, judge, type Overview } from "../../internal/status/mod.ts";
 import { incidentsToTell } from "./incidents.ts";
 
 /** An engine of 0.3.0 that still runs after an upgrade gives no more than the period and the faults. */
@@ -74,7 +73,7 @@ async function reasonsToTell(
   { quorate, resources }: Overview,
   { withoutFiles }: Look,
 ): Promise<Reason[]> {
-  const down = worse.filter(needsReason);
+  const down = worse.filter(isUnexplained);
   const isQuick = resources.length <= EXPLAINED.resources && performance.now() < EXPLAINED.untilMs;
   if (down.length === 0 || withoutFiles || !quorate || !isQuick) return [];
   const cib = await readCib();

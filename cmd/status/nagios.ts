@@ -1,17 +1,16 @@
 /** The output of a monitoring plugin: the verdict and figures in the first line, and then one line for each finding. */
 import { printable } from "../../internal/base/mod.ts";
-import { type Overview, verdictOf } from "../../internal/status/mod.ts";
+import { type Overview, rowOf, verdictOf } from "../../internal/status/mod.ts";
 import { headline, tallies } from "../../internal/web/mod.ts";
 
 /** NRPE passes on only a few thousand characters. */
 const MOST_FINDINGS = 20;
 const LONGEST_LINE = 200;
-const PLANNED_WORK = ["job", "rolling"];
 
 export function nagiosLines(overview: Overview): string[] {
   const { name, engine, findings } = overview;
-  const work = findings.filter(({ kind }) => PLANNED_WORK.includes(kind)).map(({ text }) => text);
-  const summary = [headline(overview), ...work].join("; ");
+  const work = findings.filter((each) => rowOf(each)?.cause === "planned-work");
+  const summary = [headline(overview), ...work.map(({ text }) => text)].join("; ");
   const figures = Object.entries(tallies(overview)).map(
     ([what, [now, all]]) => `${what}=${now};;;0;${all}`,
   );

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { replicationOf } from "../forecast/mod.ts";
 import type { Look } from "../node/mod.ts";
-import { type Finding, type FindingKind, isOfCheck, type Overview, partOf } from "../status/mod.ts";
+import { type Finding, isOfCheck, type Overview, partOf, rowOf } from "../status/mod.ts";
 import { Unheard } from "./unheard.ts";
 
 /** A change counts when a second look finds it at least this much later. */
@@ -20,59 +20,6 @@ const INCIDENT = "incident";
 
 /** How bad a problem is. */
 const [NONE, AT_RISK, DOWN] = [0, 1, 2];
-
-const kinds = (...all: FindingKind[]): ReadonlySet<string> => new Set(all);
-
-/** These are stages of one problem of a node or resource. */
-const OF_NODE = kinds(
-  "unclean",
-  "unclean-spared",
-  "fencing-failed",
-  "being-fenced",
-  "offline",
-  "disconnected",
-  "joining",
-);
-const OF_RESOURCE = kinds(
-  "failed",
-  "given-up",
-  "not-running",
-  "not-promoted",
-  "under-way",
-  "failed-before",
-);
-const AWAY = kinds("offline", "joining");
-/** Only an administrator causes these, or they pass by themselves. */
-const NEVER_NEWS = kinds(
-  "no-dc",
-  "own-turn",
-  "stop-all",
-  "maintenance-mode",
-  "maintenance",
-  "resource-maintenance",
-  "unmanaged",
-  "fencing-off",
-  "no-device",
-  "watchdog-pair",
-  "unwatched",
-  "role-unwatched",
-  "leaving-unstopped",
-  "standby-unstopped",
-  "leaving-in-maintenance",
-  "standby-active",
-  "left-behind",
-  "orphaned",
-  "still-active",
-  "alert-undelivered",
-);
-/** Without an incident, these come from an order, or are left from an earlier incident. */
-const NEWS_WITH_INCIDENT = kinds(
-  "disconnected",
-  "being-fenced",
-  "under-way",
-  "failed-before",
-  "fencing-failed-before",
-);
 
 const Problem = z.object({
   key: z.string(),
@@ -137,7 +84,7 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
     problem.accepted ||= isAccepted(found, hasIncident, explained);
     if (problem.accepted) continue;
     if (!hasIncident) {
-      if (AWAY.has(found.kind) && !lasts(problem, CATCH_UP_MS, nowMs)) continue;
+      if (rowOf(found)?.alert === "late" && !lasts(problem, CATCH_UP_MS, nowMs)) continue;
       const isAtWork = isPartOfWork(found, overview, explained && busy);
       if (found.kind === "replica-behind" && (isAtWork || (explained && problem.sinceMs === nowMs)))
         problem.workMs = nowMs;
@@ -218,12 +165,12 @@ function lasts({ sinceMs }: Problem, ms: number, nowMs: number): boolean {
 
 /** The gravest finding of each problem. */
 function presentProblems(findings: Finding[]): Map<string, Finding> {
-  const keyOf = ({ id, kind, subject }: Finding): string => {
-    if (OF_NODE.has(kind)) return `node:${subject}`;
-    return OF_RESOURCE.has(kind) ? `resource:${subject}` : id;
+  const keyOf = (found: Finding): string => {
+    const whole = rowOf(found)?.stageOf;
+    return whole === undefined ? found.id : `${whole}:${found.subject}`;
   };
   const counting = findings.filter(
-    ({ kind, severity }) => severity !== "notice" && !NEVER_NEWS.has(kind),
+    (each) => each.severity !== "notice" && rowOf(each)?.alert !== "never",
   );
   return new Map([...Map.groupBy(counting, keyOf)].map(([key, [gravest]]) => [key, gravest!]));
 }
@@ -287,7 +234,7 @@ function updated(
 }
 
 function isAccepted(found: Finding, hasIncident: boolean, explained: boolean): boolean {
-  if (NEWS_WITH_INCIDENT.has(found.kind)) return !hasIncident;
+  if (rowOf(found)?.alert === "with-incident") return !hasIncident;
   return explained && (isOfCheck(found) || (found.kind === "unfenceable" && !hasIncident));
 }
 

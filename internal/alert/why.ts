@@ -2,13 +2,11 @@
 import type { LocalTime } from "../base/mod.ts";
 import { explainResource } from "../explain/mod.ts";
 import { schedule } from "../scheduler/mod.ts";
-import type { Finding, FindingKind } from "../status/mod.ts";
+import type { Finding } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** Each explanation costs several runs of the scheduler. */
 const MOST_EXPLAINED = 2;
-/** The other findings about a service name their cause themselves. */
-const WITHOUT_CAUSE: readonly string[] = ["not-running", "not-promoted"] satisfies FindingKind[];
 
 /** What `pcs resource explain` says of one resource. */
 export interface Reason {
@@ -16,10 +14,6 @@ export interface Reason {
   why: string[];
   /** Commands that would bring it back. */
   remedy: string[];
-}
-
-export function needsReason({ kind }: Finding): boolean {
-  return WITHOUT_CAUSE.includes(kind);
 }
 
 export function reasonsOf(findings: Finding[], cib: Element, time: LocalTime): Reason[] {

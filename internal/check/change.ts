@@ -1,16 +1,13 @@
 /** The findings that a change of the cluster would create, for a dry run. */
 
 import type { Forecast } from "../forecast/mod.ts";
-import { type Finding, judge } from "../status/mod.ts";
+import { type Finding, judge, rowOf } from "../status/mod.ts";
 import { type Cluster, type ClusterInput, clusterOf, namesOf } from "./cluster.ts";
 import type { AgentStates } from "./report.ts";
 import { checkCluster, checkFailures } from "./table.ts";
 
 /** Nodes times resources. Beyond this, simulating every failure would make a dry run slow. */
 const MOST_SIMULATED_PLACES = 400;
-
-/** The overview's findings about the configuration. Its others repeat what a forecast says anyway. */
-const LASTING = ["fencing-off", "watchdog-pair", "invalid", "unwatched", "role-unwatched", "moved"];
 
 export interface Change {
   before: ClusterInput;
@@ -41,8 +38,9 @@ export async function newFindings(
       ...checkCluster(cluster),
       ...(simulates ? checkFailures(cluster).findings : []),
     ];
+    // The overview's other findings repeat what a forecast says anyway.
     return judge(cluster.state, checked).findings.filter(
-      (each) => checked.includes(each) || LASTING.includes(each.kind),
+      (each) => checked.includes(each) || rowOf(each)?.cause === "setting",
     );
   };
   const found = findingsOf(after);

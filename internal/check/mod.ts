@@ -25,7 +25,7 @@ export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";
 export { configPathsIn } from "./service-files.ts";
 export { startedCluster } from "./started.ts";
 export { STORAGE_CHECKS } from "./storage-settings.ts";
-export { CHECKS, checkCluster, checkFailures } from "./table.ts";
+export { aboutOf, CHECKS, checkCluster, checkFailures } from "./table.ts";
 export { TAKE_OVER_CHECKS } from "./take-over.ts";
 export { findingLine, findingLines, listed, seconds } from "./text.ts";
 export { type Facts, type MachineFacts, NO_MACHINE } from "./types.ts";

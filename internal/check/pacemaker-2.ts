@@ -30,6 +30,7 @@ const OLDER_ROLE_IN_STATUS =
 export const PACEMAKER_2_CHECKS: readonly Check<Facts>[] = [
   {
     id: "fence-action",
+    about: "fencing",
     title: "a fence device with the parameter `action`, such as `action=off`",
     basis: "computed",
     severity: "warning",

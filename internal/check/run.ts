@@ -31,7 +31,7 @@ function findingOf<Input>(check: Check<Input>, found: Found): Finding {
   const next = sentence("next");
   return {
     id: findingId(check.id, subject),
-    kind: check.id,
+    kind: check.id as Finding["kind"],
     severity: basis === "guessed" ? "notice" : severity,
     basis,
     ...(trait && { trait }),

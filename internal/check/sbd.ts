@@ -61,6 +61,7 @@ const isEnabled = ({ enabledUnits }: Facts): boolean => enabledUnits.includes("s
 export const SBD_CHECKS: readonly Check<Facts>[] = [
   {
     id: "sbd-disk",
+    about: "fencing",
     title: "SBD disks that nothing reads on a node",
     basis: "observed",
     severity: "critical",
@@ -85,6 +86,7 @@ export const SBD_CHECKS: readonly Check<Facts>[] = [
   },
   {
     id: "sbd-settings",
+    about: "fencing",
     title: "SBD settings that keep a node from starting, or reset both nodes",
     basis: "computed",
     severity: "critical",

@@ -1,7 +1,14 @@
 /** Every check, and how all of them are run on a cluster. */
 
 import { nameList, say } from "../messages/mod.ts";
-import { type Finding, gravestFirst, messagesOf, sentencesOf } from "../status/mod.ts";
+import {
+  type Finding,
+  type FindingRow,
+  gravestFirst,
+  messagesOf,
+  rowOf,
+  sentencesOf,
+} from "../status/mod.ts";
 import { BROKER_CHECKS } from "./broker.ts";
 import { AGENT_CHECKS } from "./checks/agents.ts";
 import { CONSTRAINT_CHECKS } from "./checks/constraints.ts";
@@ -42,6 +49,15 @@ export const CHECKS: Readonly<Record<string, readonly Check<never>[]>> = {
   "DRBD, NFS and RabbitMQ": [...STORAGE_CHECKS, ...BROKER_CHECKS],
   "What muster cannot do": TAKE_OVER_CHECKS,
 };
+
+const BY_ID = new Map(Object.values(CHECKS).flatMap((all) => all.map((each) => [each.id, each])));
+
+/** The subject area of any finding, be it of the status or of a check. */
+export function aboutOf(found: Finding): FindingRow["about"] {
+  const { kind, subject, nodes, resources } = found;
+  const ofSubject = resources.includes(subject) ? "resource" : nodes.includes(subject) && "node";
+  return (rowOf(found) ?? BY_ID.get(kind))?.about ?? (ofSubject || "cluster");
+}
 
 /** The findings of the configuration and of the nodes' reports. */
 export function checkCluster(cluster: Cluster): Finding[] {

@@ -116,6 +116,7 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   },
   {
     id: "fence-plugin",
+    about: "fencing",
     title: "a fence plugin of cluster-glue, such as `external/ipmi`",
     basis: "computed",
     severity: "critical",

@@ -1,6 +1,6 @@
 import type { ConfSection } from "../corosync-conf/mod.ts";
-import type { Code, Message } from "../messages/mod.ts";
-import type { Finding } from "../status/mod.ts";
+import type { Message } from "../messages/mod.ts";
+import type { CheckedKind, Finding } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** What one machine has on its disk, besides the CIB and corosync.conf. */
@@ -62,6 +62,8 @@ export type Check<Input> = Weight &
     /** What it looks for, for the list in the manual. */
     title: string;
     trait?: Finding["trait"];
+    /** Without it, a finding is about its subject. */
+    about?: "fencing";
     /** The number of its entry in the known limits. */
     limit?: number;
     /** Nothing if all is well. A sentence alone is a finding without a subject. */
@@ -81,7 +83,5 @@ type Weight =
  * happen, and `next` what to do about it. By default they are the messages `ID.effect` and `ID.next`.
  */
 type Wording =
-  | { id: KindWith<"effect"> & KindWith<"next">; effect?: never; next?: never }
+  | { id: CheckedKind; effect?: never; next?: never }
   | { id: string; effect: string | Message; next: string | Message };
-
-type KindWith<Part extends string, C = Code> = C extends `${infer Kind}.${Part}` ? Kind : never;

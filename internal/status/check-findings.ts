@@ -5,9 +5,9 @@ import { missMessage } from "../events/mod.ts";
 import type { CheckReport } from "../forecast/mod.ts";
 import { clauses, type Message, nameList, say } from "../messages/mod.ts";
 import { finding } from "./finding.ts";
+import type { FindingKind } from "./kinds.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 import { rejoiningNodes } from "./replication.ts";
-import type { FindingKind } from "./sentences.ts";
 
 type Checked = Pick<ResourceState, "checks" | "instances">;
 

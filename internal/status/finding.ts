@@ -1,7 +1,7 @@
 import { shell } from "../base/mod.ts";
 import { asMessage, english, type Message, say } from "../messages/mod.ts";
+import { FINDINGS, type FindingKind, type FindingRow, rowOf } from "./kinds.ts";
 import type { Finding } from "./model.ts";
-import { FINDINGS, type FindingKind } from "./sentences.ts";
 
 const SEVERITIES: readonly Finding["severity"][] = ["critical", "warning", "notice"];
 
@@ -12,7 +12,7 @@ export function finding(
   command: string[] = [],
   detail: string | Message = "",
 ): Finding {
-  const [severity, basis, about, trait] = FINDINGS[kind];
+  const { severity, basis = "observed", about, trait }: FindingRow = FINDINGS[kind];
   const named = subject === "" ? [] : [subject];
   const isResource = about === "resource" || kind === "invalid";
   return {
@@ -72,15 +72,6 @@ export function gravestFirst(findings: readonly Finding[]): Finding[] {
 }
 
 /** Whether only `muster check` finds it. */
-export function isOfCheck({ kind }: Finding): boolean {
-  return !Object.hasOwn(FINDINGS, kind);
-}
-
-/** Which part of the page tells more about a finding. */
-export function aboutOf(found: Finding): "cluster" | "fencing" | "node" | "resource" {
-  const { kind, subject, nodes, resources } = found;
-  if (Object.hasOwn(FINDINGS, kind)) return FINDINGS[kind as FindingKind][2];
-  if (/^(fence|sbd|pair|watchdog)-/.test(kind)) return "fencing";
-  if (resources.includes(subject)) return "resource";
-  return nodes.includes(subject) ? "node" : "cluster";
+export function isOfCheck(found: Finding): boolean {
+  return rowOf(found) === undefined;
 }

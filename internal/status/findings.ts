@@ -5,11 +5,11 @@ import { diskStateText } from "../sbd/mod.ts";
 import { acknowledgementOf } from "./acknowledged.ts";
 import { finding, findingId, gravestFirst, messagesOf } from "./finding.ts";
 import { byCause } from "./held-down.ts";
+import { FINDINGS, type FindingKind } from "./kinds.ts";
 import { addressesCutOff } from "./link-addresses.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
 import { commitsWaiting, databaseRemarks, decisionsNeeded, replicasBehind } from "./replication.ts";
 import { nounOf, ofDisabled, ofInstances, ofResource } from "./resource-findings.ts";
-import { FINDINGS, type FindingKind } from "./sentences.ts";
 import { assess, gradeOf } from "./verdict.ts";
 
 const ORDER = Object.keys(FINDINGS);

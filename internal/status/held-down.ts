@@ -2,19 +2,20 @@
 import { shell } from "../base/mod.ts";
 import { type Message, nameList, say } from "../messages/mod.ts";
 import { messagesOf, sentencesOf } from "./finding.ts";
+import { isUnexplained, rowOf } from "./kinds.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 import { nounOf } from "./resource-findings.ts";
 
-/** These findings say that a resource is down, and not why. */
-const UNEXPLAINED = ["not-running", "not-promoted"];
-const DOWN = ["promotion-waits", ...UNEXPLAINED, "blocked", "failed", "given-up"];
-const LEFT_ALONE = ["resource-maintenance", "unmanaged"];
+const isDown = (found: Finding): boolean => rowOf(found)?.isDown === true;
+const isLeftAlone = (found: Finding): boolean => rowOf(found)?.cause === "left-alone";
 
 export function byCause({ resources }: Facts, findings: Finding[]): Finding[] {
   const byId = new Map(findings.map((each) => [each.id, each]));
   const states = new Map(resources.map((each) => [each.id, each]));
-  const about = (kinds: string[], subject: string): Finding | undefined =>
-    kinds.map((kind) => byId.get(`${kind}:${subject}`)).find((each) => each !== undefined);
+  // Of two findings about one resource, the later one tells more: why its promotion waits.
+  const down = new Map(findings.filter(isDown).map((each) => [each.subject, each]));
+  const unexplained = new Set(findings.filter(isUnexplained).map(({ subject }) => subject));
+  const leftAlone = new Map(findings.filter(isLeftAlone).map((each) => [each.subject, each]));
   const ofCluster = findings.find(({ kind }) => kind === "no-quorum" || kind === "no-device");
 
   /** The resource at the end of the chain that a resource waits for. */
@@ -22,34 +23,34 @@ export function byCause({ resources }: Facts, findings: Finding[]): Finding[] {
     if (chain.includes(resource)) return resources.find((each) => chain.includes(each))!;
     const next = resource.waitsFor
       ?.flatMap((id) => states.get(id) ?? [])
-      .find(({ id, disabled }) => disabled || about(DOWN, id));
-    return next && about(UNEXPLAINED, resource.id) ? rootOf(next, [...chain, resource]) : resource;
+      .find(({ id, disabled }) => disabled || down.has(id));
+    return next && unexplained.has(resource.id) ? rootOf(next, [...chain, resource]) : resource;
   };
   const maintenanceOf = ({ id, instances }: ResourceState): Finding | undefined =>
     byId.get("maintenance-mode") ??
-    about(LEFT_ALONE, id) ??
-    instances.flatMap(({ node }) => about(["maintenance"], node) ?? [])[0];
+    leftAlone.get(id) ??
+    instances.flatMap(({ node }) => byId.get(`maintenance:${node}`) ?? [])[0];
   /** The finding that tells the cause, or a name for a cause that has no finding of its own. */
   const causeOf = (found: Finding): Finding | string => {
     const { kind, subject, fix } = found;
     const resource = states.get(subject);
-    if (LEFT_ALONE.includes(kind)) return (!resource?.leftAlone && ofCluster) || `${kind} ${fix}`;
-    if (resource === undefined || !DOWN.includes(kind)) return found;
+    if (isLeftAlone(found)) return (!resource?.leftAlone && ofCluster) || `${kind} ${fix}`;
+    if (resource === undefined || !isDown(found)) return found;
     const maintenance = resource.leftAlone && maintenanceOf(resource);
     if (maintenance) return causeOf(maintenance);
     const root = rootOf(resource);
-    const fault = about(DOWN, root.id);
+    const fault = down.get(root.id);
     // Maintenance excuses only the resources that are in it.
     if (fault === undefined || root.leftAlone) return root.disabledBy ?? root.id;
-    return (UNEXPLAINED.includes(fault.kind) && ofCluster) || fault;
+    return (isUnexplained(fault) && ofCluster) || fault;
   };
 
   const told = new Map<Finding, Finding>();
   for (const [cause, all] of Map.groupBy(findings, causeOf)) {
     const first =
-      typeof cause === "string" ? (all.find(({ kind }) => !DOWN.includes(kind)) ?? all[0]!) : cause;
+      typeof cause === "string" ? (all.find((each) => !isDown(each)) ?? all[0]!) : cause;
     const others = all.filter((each) => each !== first);
-    const root = UNEXPLAINED.includes(first.kind) ? rootOf(states.get(first.subject)!) : undefined;
+    const root = isUnexplained(first) ? rootOf(states.get(first.subject)!) : undefined;
     const isDisabled = root?.disabled && root.id !== first.subject;
     told.set(first, isDisabled ? behind(root, first, others) : together(first, others));
   }
@@ -61,10 +62,9 @@ export function byCause({ resources }: Facts, findings: Finding[]): Finding[] {
 function together(first: Finding, others: Finding[]): Finding {
   if (others.length === 0) return first;
   const held = others.filter(
-    ({ kind, subject }) =>
-      DOWN.includes(kind) && !(first.kind === "promotion-waits" && subject === first.subject),
+    (each) => isDown(each) && !(first.kind === "promotion-waits" && each.subject === first.subject),
   );
-  const alike = [first, ...others].filter(({ kind }) => LEFT_ALONE.includes(kind));
+  const alike = [first, ...others].filter(isLeftAlone);
   const what =
     alike.length > 1 && alike[0] === first
       ? say(first.kind === "unmanaged" ? "unmanaged.several" : "resource-maintenance.several", {

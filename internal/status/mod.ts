@@ -9,16 +9,9 @@ export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
 export { fenceTargets } from "./fence-targets.ts";
-export {
-  aboutOf,
-  finding,
-  findingId,
-  gravestFirst,
-  isOfCheck,
-  messagesOf,
-  sentencesOf,
-} from "./finding.ts";
+export { finding, findingId, gravestFirst, isOfCheck, messagesOf, sentencesOf } from "./finding.ts";
 export { brokenLinks, judge } from "./findings.ts";
+export { type CheckedKind, FINDINGS, type FindingRow, isUnexplained, rowOf } from "./kinds.ts";
 export { addressesOnLink, endsOf, loseNetwork, stranded } from "./link-addresses.ts";
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
@@ -35,7 +28,6 @@ export { replicasBehind } from "./replication.ts";
 export { nounOf } from "./resource-findings.ts";
 export { monitorAddition, serves } from "./resources.ts";
 export { withNodeNames } from "./ring-names.ts";
-export { FINDINGS, type FindingKind, fillIn } from "./sentences.ts";
 export { curedIn, servicesDown } from "./services-down.ts";
 export { predictSplit } from "./split.ts";
 export { leavesUnknown, partOf, VERDICT_CODES, verdictOf } from "./verdict.ts";

@@ -8,6 +8,7 @@ import type { Message } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { DiskStatus } from "../sbd/mod.ts";
 import { TIE_KINDS } from "../scheduler/mod.ts";
+import type { CheckedKind, FindingKind } from "./kinds.ts";
 
 const names = z.array(z.string());
 export const Moment = z.number().describe("Milliseconds since 1970");
@@ -315,7 +316,10 @@ export type Ring = z.infer<typeof Ring>;
 export const Finding = z
   .object({
     id: z.string().describe("`kind`, or `kind:subject`; it never changes"),
-    kind: z.string().describe("'muster help checks' lists them"),
+    // The type names the kinds that code may ask for. Any other passes, as from a newer node.
+    kind: z.string().describe("'muster help checks' lists them") as z.ZodType<
+      FindingKind | CheckedKind
+    >,
     severity: z.enum(["critical", "warning", "notice"]),
     basis: z
       .enum(["observed", "computed", "guessed"])

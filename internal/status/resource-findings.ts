@@ -3,10 +3,10 @@ import { holdUpMessage } from "../forecast/mod.ts";
 import { clauses, nameList, say } from "../messages/mod.ts";
 import { failsItsChecks, ofChecks } from "./check-findings.ts";
 import { finding } from "./finding.ts";
+import type { FindingKind } from "./kinds.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 import { rejoiningNodes } from "./replication.ts";
 import { isSteady, serves } from "./resources.ts";
-import type { FindingKind } from "./sentences.ts";
 
 /** More or fewer than there should be. */
 export function* ofInstances({ nodes }: Facts, resource: ResourceState): Generator<Finding> {

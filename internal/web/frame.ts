@@ -1,6 +1,6 @@
 import { createContext, useContext } from "hono/jsx";
 import { chinese, english, type Message } from "../messages/mod.ts";
-import { fillIn, type Overview } from "../status/mod.ts";
+import type { Overview } from "../status/mod.ts";
 import { CHINESE } from "./chinese.ts";
 
 /** What every page knows of its reader. */
@@ -42,4 +42,9 @@ export function translated(text: string): string {
 /** A message in the reader's language. */
 export function inLanguage(message: Message): string {
   return useContext(FrameContext)?.language === "zh" ? chinese(message) : english(message);
+}
+
+/** Puts values in the places `{0}`, `{1}` … */
+export function fillIn(sentence: string, ...values: (string | number)[]): string {
+  return sentence.replace(/\{(\d)\}/g, (_, place) => String(values[Number(place)]));
 }

@@ -3,10 +3,12 @@ import {
   type Finding,
   type Instance,
   isOnline,
+  isUnexplained,
   messagesOf,
   type NodeState,
   type Overview,
   type ResourceState,
+  rowOf,
 } from "../status/mod.ts";
 import { inLanguage, t } from "./frame.ts";
 
@@ -45,13 +47,11 @@ export function calmHeadline({ findings }: Overview): string {
   return t(findings.length === 0 ? "All is well" : "No faults, but there are notices");
 }
 
-const LOST_NODE: readonly Finding["kind"][] = ["being-fenced", "offline", "disconnected"];
-const WAITING: readonly Finding["kind"][] = ["not-running", "not-promoted", "under-way"];
-
 /** The gravest first; but a lost node comes before the resources that are down with it. */
 export function causeFirst(findings: Finding[]): Finding[] {
-  if (!WAITING.includes(findings[0]?.kind ?? "hidden")) return findings;
-  const isCause = ({ kind }: Finding): number => Number(LOST_NODE.includes(kind));
+  const [first] = findings;
+  if (!first || !(isUnexplained(first) || first.kind === "under-way")) return findings;
+  const isCause = (found: Finding): number => Number(rowOf(found)?.cause === "lost-node");
   return findings.toSorted((a, b) => isCause(b) - isCause(a));
 }
 

@@ -1,8 +1,9 @@
 import { styleText } from "node:util";
 import { printable } from "../base/mod.ts";
-import { type Finding, fillIn, type Overview, type ResourceState } from "../status/mod.ts";
+import { type Finding, type Overview, type ResourceState, rowOf } from "../status/mod.ts";
 import { downtimeText, stamp } from "../timeline/mod.ts";
 import { commandLine } from "./command-line.ts";
+import { fillIn } from "./frame.ts";
 import {
   causeFirst,
   counts,
@@ -23,8 +24,6 @@ const COLORS = {
   critical: "red",
   notice: "dim",
 } as const;
-/** The advice for these findings is to have the resource explained. */
-const EXPLAINED = ["not-running", "not-promoted", "instances-stopped", "promotions-missing"];
 const GAP = 2;
 const MOST_INCIDENTS = 10;
 const MOST_DOWNTIMES = 3;
@@ -73,8 +72,9 @@ function more(count: number): Cell[][] {
     : [];
 }
 
-function findingLines({ kind, subject, severity, text, detail, next, fix }: Finding): Cell[][] {
-  const pointsToPage = EXPLAINED.includes(kind);
+function findingLines(found: Finding): Cell[][] {
+  const { subject, severity, text, detail, next, fix } = found;
+  const pointsToPage = rowOf(found)?.cause === "untold";
   return [
     [{ text: `* ${text}`, tone: severity }, { text: detail && ` (${detail})` }],
     [{ text: `  ${pointsToPage ? commandLine(["resource", "explain", subject]) : next}` }],

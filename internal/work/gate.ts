@@ -2,11 +2,12 @@
  * May this step of planned work be taken now? Every command asks here, before each of its steps.
  */
 
+import { aboutOf } from "../check/mod.ts";
 import { type Job, otherJob } from "../cib/mod.ts";
 import { missMessage } from "../events/mod.ts";
 import { servicesLost, warningMessage } from "../forecast/mod.ts";
 import { joined, type Message, say } from "../messages/mod.ts";
-import { aboutOf, type Finding, isOfCheck, judge, replicasBehind } from "../status/mod.ts";
+import { type Finding, isOfCheck, judge, replicasBehind } from "../status/mod.ts";
 import { type Absence, absenceOf, whyLastReplica } from "./absence.ts";
 import { messageOf } from "./recovery.ts";
 import { isUp, type Snapshot, servicesIn } from "./snapshot.ts";

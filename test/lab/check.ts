@@ -135,7 +135,7 @@ function pacemaker(): string {
     "node1",
     "systemctl enable haproxy && cibadmin --modify -X '<cib remote-clear-port=\"9898\"/>'",
   );
-  const kinds = check("/root/muster").findings.map(({ kind }) => kind);
+  const kinds: string[] = check("/root/muster").findings.map(({ kind }) => kind);
   ensure(kinds.includes("enabled-at-boot") && kinds.includes("remote-cib"), kinds.join());
   return `\n${on("node1", "/root/muster check").out}`;
 }

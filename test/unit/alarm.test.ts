@@ -19,7 +19,7 @@ const LINK = finding("link-down", "node2");
 const DOWN = finding("not-running", "web");
 const OFFLINE = finding("offline", "node2");
 const UNCHECKED = finding("unchecked", "node1");
-const DEVICE = {
+const DEVICE: Finding = {
   ...LINK,
   id: "fence-device-fails:ipmi",
   kind: "fence-device-fails",

@@ -176,7 +176,7 @@ test("a fencing is refused if the device seems to switch another machine", () =>
   const wrongPlug = {
     ...finding("unclean", "node3"),
     messages: undefined,
-    kind: "fence-plug-off",
+    kind: "fence-plug-off" as const,
     text: "Wrong plug",
   };
   expect(fencing("node3", {}, [wrongPlug])).toStartWith("Wrong plug");

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { jsx } from "hono/jsx";
-import { type Facts, judge } from "../../internal/status/mod.ts";
+import { type Facts, Finding, finding, judge } from "../../internal/status/mod.ts";
 import { FencingView, type Frame, render } from "../../internal/web/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 import { CASES, inspected } from "./check/cases.ts";
@@ -22,7 +22,7 @@ function seen(sbd: Facts["fencing"]["sbd"]) {
   return judge({ ...facts, fencing: { ...facts.fencing, watchdog: true, sbd } });
 }
 
-test.each(CASES.filter(([kind]) => kind.startsWith("watchdog-")))(
+test.each(CASES.filter(([kind]) => /^(watchdog|fence|sbd|pair)-/.test(kind)))(
   "the page lists the finding %s",
   (kind, given) => {
     const found = inspected(given).findings.filter((each) => each.kind === kind);
@@ -31,6 +31,12 @@ test.each(CASES.filter(([kind]) => kind.startsWith("watchdog-")))(
     expect(page).not.toContain("Every node can be fenced");
   },
 );
+
+test("a finding that only a newer node knows passes through, and counts", () => {
+  const newer = Finding.parse({ ...finding("offline", "node2"), id: "new", kind: "new" });
+  const { findings, verdict } = judge(madeUpFacts(), [newer]);
+  expect([findings, verdict]).toEqual([[newer], "warning"]);
+});
 
 test("the page shows each SBD disk as each node sees it, and what is wrong", () => {
   const overview = seen([

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { CHECKS, startedCluster } from "../../internal/check/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { type Facts, factsOf, finding, judge } from "../../internal/status/mod.ts";
+import { type Facts, type Finding, factsOf, finding, judge } from "../../internal/status/mod.ts";
 import { doubtsOf, firstOf, lostSince, objections, snapshotOf } from "../../internal/work/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
 import { pairs, TIME } from "../harness/paper-cluster.ts";
@@ -124,7 +124,14 @@ test.each([
     const { trait } = Object.values(CHECKS)
       .flat()
       .find(({ id }) => id === kind)!;
-    const checked = [{ ...finding("unclean", node), kind, trait, resources: [...resources] }];
+    const checked = [
+      {
+        ...finding("unclean", node),
+        kind: kind as Finding["kind"],
+        trait,
+        resources: [...resources],
+      },
+    ];
     const steps = [
       { kind: "move", node: "node2" },
       { kind: "fence", node: "node1" },

@@ -65,7 +65,7 @@ function idsFound(changed: Files) {
     }
   });
   const facts = { ...machine, cib: cib.value, corosyncConf: corosyncConf.value, nowSeconds: 0 };
-  return [...new Set(runChecks(TAKE_OVER_CHECKS, facts).map(({ kind }) => kind))];
+  return [...new Set(runChecks(TAKE_OVER_CHECKS, facts).map(({ kind }): string => kind))];
 }
 
 const SBD_PAIR = {

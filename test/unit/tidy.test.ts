@@ -95,7 +95,7 @@ const allowed: Record<string, string[]> = {
   ring: [...member, "host"],
   "corosync-ipc": [...member, "host", "ring"],
   status: [...node, "init", ...reading],
-  work: [...node, ...reading, "status"],
+  work: [...node, ...reading, "status", "check"],
   drill: [...node, ...reading, "status", "work"],
   rolling: [...node, ...reading, "status", "work"],
   api: [
@@ -110,7 +110,7 @@ const allowed: Record<string, string[]> = {
     "timeline",
     "config-file",
   ],
-  web: [...cib, "status", "pcs", "timeline", "secrets"],
+  web: [...cib, "status", "check", "pcs", "timeline", "secrets"],
 };
 
 const outsideTools = Object.keys(allowed);

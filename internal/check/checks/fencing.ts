@@ -21,6 +21,7 @@ import type { Check } from "../types.ts";
 export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-device-fails",
+    about: "fencing",
     title: "a fence device that does not answer another node",
     basis: "observed",
     severity: "warning",
@@ -45,6 +46,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "fence-device-slow",
+    about: "fencing",
     title: "a fence device that does not answer within the check's time",
     basis: "observed",
     severity: "warning",
@@ -64,6 +66,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "fence-plug-unknown",
+    about: "fencing",
     title: "a node whose plug the fence device does not know",
     basis: "observed",
     severity: "critical",
@@ -88,6 +91,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "fence-plug-off",
+    about: "fencing",
     title: "a running node whose plug the fence device reports as off",
     basis: "observed",
     severity: "critical",
@@ -110,6 +114,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "fence-device-dummy",
+    about: "fencing",
     title: "a fence agent for tests, or one that needs the target's help",
     basis: "computed",
     severity: "critical",
@@ -124,6 +129,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "fence-method-cycle",
+    about: "fencing",
     title: "a fence device with `method=cycle`",
     basis: "computed",
     severity: "warning",
@@ -144,6 +150,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "fence-timeout",
+    about: "fencing",
     title: "a fencing that needs longer than its timeout",
     basis: "computed",
     severity: "critical",
@@ -187,6 +194,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "pair-without-delay",
+    about: "fencing",
     title: "two nodes with neither a fencing delay nor a third vote",
     basis: "computed",
     severity: "warning",

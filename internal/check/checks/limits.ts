@@ -41,6 +41,7 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "fence-disks-only",
+    about: "fencing",
     title: "fence devices that only block access to disks",
     basis: "computed",
     severity: "notice",
@@ -248,6 +249,7 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "sbd-ignores-quorum",
+    about: "fencing",
     title: "`no-quorum-policy=ignore` with SBD disks",
     basis: "computed",
     severity: "warning",

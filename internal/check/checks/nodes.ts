@@ -95,6 +95,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "sbd-differs",
+    about: "fencing",
     title: "SBD disks that differ between the nodes",
     basis: "observed",
     severity: "critical",

@@ -28,6 +28,7 @@ const LOCAL_FILE_SYSTEM = /^(ext[234]|xfs|btrfs)$/;
 export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-plug-shared",
+    about: "fencing",
     title: "one management board or plug that is configured for several nodes",
     basis: "computed",
     severity: "critical",

@@ -31,6 +31,7 @@ const proveCommand = (node: string): string => shell`muster drill --fence ${node
 export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "watchdog-does-not-fire",
+    about: "fencing",
     title: "a watchdog that has failed its test, or is of a kind that resets nothing",
     basis: "observed",
     severity: "critical",
@@ -49,6 +50,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "watchdog-wait-short",
+    about: "fencing",
     title: "a stonith-watchdog-timeout that does not cover a watchdog's measured time",
     basis: "computed",
     severity: "warning",
@@ -72,6 +74,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "watchdog-unproven",
+    about: "fencing",
     title: "a watchdog that has never been seen to reset its machine",
     basis: "observed",
     severity: "notice",
@@ -87,6 +90,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "watchdog-without-lease",
+    about: "fencing",
     title: "watchdogs that also reset idle nodes when quorum is lost",
     basis: "computed",
     severity: "notice",
@@ -103,6 +107,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "watchdog-resets-node",
+    about: "fencing",
     title: "nodes that a restart of the switch would reset in spite of their leases",
     basis: "computed",
     severity: "notice",
@@ -113,6 +118,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "watchdog-unit-leaves-processes",
+    about: "fencing",
     title: "a unit whose stop can leave processes, which gets a node without quorum reset",
     basis: "observed",
     severity: "notice",
@@ -137,6 +143,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
   },
   {
     id: "watchdog-waits-for-arbitrator",
+    about: "fencing",
     title: "a quorum device whose long sync_timeout delays every fencing by watchdog",
     basis: "computed",
     severity: "notice",

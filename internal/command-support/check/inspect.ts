@@ -167,5 +167,6 @@ export async function recheck(): Promise<boolean> {
 /** Of a running cluster, each node checks its own files for this. */
 function unsupported({ cib, confFile }: Source, { working }: Cluster): Finding[] {
   const facts = { ...NO_MACHINE, cib, corosyncConf: confFile, nowSeconds: working.nowSeconds };
-  return runChecks(TAKE_OVER_CHECKS, facts).filter(({ kind }) => kind !== "sbd-disk");
+  const checks = TAKE_OVER_CHECKS.filter(({ id }) => id !== "sbd-disk");
+  return runChecks(checks, facts);
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { ownCommand } from "../../host/agents/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import { finding, judge, type Overview, verdictOf } from "../../status/mod.ts";
+import { finding, judge, type Overview, rowOf, verdictOf } from "../../status/mod.ts";
 import {
   ageOf,
   hasRecentAnswers,
@@ -24,10 +24,6 @@ const SLOW = { aboveMs: 2_000, restFactor: 3, longestRestMs: 120_000 };
 /** The engine ignores a request while it serves an earlier one, so requests are repeated, at growing intervals. */
 const ASK_MS = { first: 500, longest: 60_000 };
 const POLL_MS = 50;
-
-/** While the cluster recovers, a check would be in its way and soon out of date. */
-const UNSETTLED =
-  /^(own-turn|no-dc|no-quorum|unclean.*|being-fenced|fencing-failed|under-way|joining|leaving|partial-view)$/;
 
 let asked = { resultMs: 0, atMs: -Infinity, pauseMs: 0 };
 
@@ -72,7 +68,8 @@ function isRemote({ nodes, seenFrom }: Overview): boolean {
 
 function isDue(overview: Overview): boolean {
   if (overview.engine !== "running") return false;
-  if (overview.findings.some(({ kind }) => UNSETTLED.test(kind))) return false;
+  // While the cluster recovers, a check would be in its way and soon out of date.
+  if (overview.findings.some((each) => rowOf(each)?.unsettled)) return false;
   const saved = readSaved();
   const { workedMs = 0, endedMs = 0 } = saved ?? {};
   const restMs =

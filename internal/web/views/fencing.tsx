@@ -1,5 +1,6 @@
 import type { Child, FC } from "hono/jsx";
-import { aboutOf, absent, type Fencing, type Overview } from "../../status/mod.ts";
+import { aboutOf } from "../../check/mod.ts";
+import { absent, type Fencing, type Overview } from "../../status/mod.ts";
 import { t, translated } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Card, Chip, FormLink, NodeLink, Said, Table, Time, Verdict } from "../parts.tsx";

@@ -1,6 +1,7 @@
 import type { Child, FC } from "hono/jsx";
 import { shell } from "../../base/mod.ts";
-import { aboutOf, type Finding, messagesOf } from "../../status/mod.ts";
+import { aboutOf } from "../../check/mod.ts";
+import { type Finding, messagesOf } from "../../status/mod.ts";
 import { inLanguage, t, useFrame } from "../frame.ts";
 import { Action, addressOf, Explanations } from "../parts.tsx";
 import { causeFirst, findingText } from "../summary.ts";

@@ -1,6 +1,6 @@
 /** What has come of a change. The page follows it for as long as it is open. */
 import type { FC } from "hono/jsx";
-import { FINDINGS, type Finding, type Overview } from "../../status/mod.ts";
+import { type Finding, isOfCheck, type Overview } from "../../status/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Verdict } from "../parts.tsx";
@@ -46,8 +46,7 @@ export const OutcomeView: FC<Progress> = (progress) => (
 function troubleIn({ findings, failures }: Overview, sinceMs: number): Finding[] {
   const failed = failures.filter(({ at }) => at > sinceMs - 1000).map(({ resource }) => resource);
   return findings.filter(
-    ({ kind, severity, subject }) =>
-      Object.hasOwn(FINDINGS, kind) && (severity === "critical" || failed.includes(subject)),
+    (each) => !isOfCheck(each) && (each.severity === "critical" || failed.includes(each.subject)),
   );
 }
 

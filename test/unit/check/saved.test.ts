@@ -20,7 +20,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 const ring = { flags: [], members: [], links: [], votes: { total: 1, expected: 1 } } as never;
 const BEFORE: Facts = { ...madeUpFacts(), cibVersion: "0.1.0", ring };
 const CHANGED = { ...BEFORE, cibVersion: "0.2.0" };
-const found = (kind: string, more: Partial<Finding>): Finding => ({
+const found = (kind: Finding["kind"], more: Partial<Finding>): Finding => ({
   ...finding("link-down", "node1"),
   id: kind,
   kind,
@@ -77,5 +77,5 @@ test("a new fault is soon looked at again, an old one later, and an old result i
 
 test("a node that did not answer is asked again sooner than other faults are looked at", () => {
   expect(after([SILENT], BEFORE, {}, 8_000)).toEqual(["warning", false]);
-  expect(after([found("disk-full", {})], BEFORE, {}, 8_000)).toEqual(["warning", true]);
+  expect(after([found("disk-space", {})], BEFORE, {}, 8_000)).toEqual(["warning", true]);
 });
