@@ -1,7 +1,7 @@
 /** Which changes of the verdict the built-in alert reports. It looks at the cluster again and again, and remembers what it has told. */
 
 import { z } from "zod";
-import { replicationOf } from "../forecast/mod.ts";
+import { knownAgent } from "../cib/mod.ts";
 import type { Look } from "../node/mod.ts";
 import { type Finding, isOfCheck, type Overview, partOf, rowOf } from "../status/mod.ts";
 import { Unheard } from "./unheard.ts";
@@ -247,7 +247,7 @@ function isPartOfWork(found: Finding, overview: Overview, isMoving: boolean): bo
   if (found.kind !== "replica-behind") return found.kind === "idle-replica";
   const lacksPeer = overview.resources.some(
     ({ id, agent, instances, cloneMax = 0 }) =>
-      id === found.subject && replicationOf(agent)?.needsAllPeers && instances.length < cloneMax,
+      id === found.subject && knownAgent(agent).needsAllPeers && instances.length < cloneMax,
   );
   return lacksPeer || found.nodes.every((node) => out.some(({ name }) => name === node));
 }

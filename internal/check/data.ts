@@ -1,5 +1,5 @@
 /** The services whose clients would find other data after a move, and what a node has to look at to know. */
-import { primitivesWithData } from "../cib/mod.ts";
+import { knownAgent, knownFamily, primitivesWithData } from "../cib/mod.ts";
 import { nameList, say } from "../messages/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
 import { type Cluster, idsOf } from "./cluster.ts";
@@ -22,15 +22,6 @@ export interface DataWatch {
   /** It has storage whose folders the configuration does not name, such as a ZFS pool. */
   hasOtherMounts: boolean;
 }
-
-/** Whoever runs one of these on several nodes has them replicate. The copies of MariaDB or Redis are usually on their own. */
-const REPLICATING = /^(galera|patroni|etcd|mongod|slapd|rabbitmq-(server|cluster))\b/;
-
-/** Where these agents keep their database unless a parameter says otherwise. */
-const DEFAULT_FOLDERS = new Map([
-  ["ocf:heartbeat:mysql", "/var/lib/mysql"],
-  ["ocf:heartbeat:pgsql", "/var/lib/pgsql/data"],
-]);
 
 export const DATA_CHECKS: readonly Check<Cluster>[] = [
   {
@@ -82,7 +73,7 @@ function movingWith(service: Service, all: readonly Service[]): Service[] {
   const canMove = ({ wanted, possible, resource }: Service): boolean =>
     wanted && possible.length > 1 && !resource.top().isClone;
   if (!isClone) return [service].filter(canMove);
-  if (promotable || unique || REPLICATING.test(resource.type)) return [];
+  if (promotable || unique || knownFamily(resource.type).replicates) return [];
   return all.filter(
     (each) =>
       isAddress(each.resource) &&
@@ -103,7 +94,8 @@ export function dataWatchesOf(
     const { datadir, pgdata } = parametersOf(service);
     const units = resource.cls === "ocf" || isStorage(resource) ? [] : unitsOf(service);
     const isProgram = agent === "ocf:muster:process";
-    const folder = datadir ?? pgdata ?? DEFAULT_FOLDERS.get(agent);
+    const usual = resource.provider === "heartbeat" ? knownAgent(agent).dataFolder : undefined;
+    const folder = datadir ?? pgdata ?? usual;
     const named = folder?.startsWith("/") ? [folder] : [];
     const isHere = activeOn.some((each) => each === (node ?? each));
     if (!isHere || (!isProgram && units.length + named.length === 0)) return [];

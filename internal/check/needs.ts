@@ -1,6 +1,6 @@
 /** What resources name or need on a node, and what else on a node would start them. */
 import { isTrue } from "../base/mod.ts";
-import { healthCheckOf, holdersOf } from "../cib/mod.ts";
+import { healthCheckOf, holdersOf, knownFamily } from "../cib/mod.ts";
 import { parametersOf, pathUses } from "./relations.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service } from "./services.ts";
 
@@ -13,13 +13,6 @@ export interface Need {
 /** Parameters whose paths must exist before the start, and those whose paths the service makes itself. */
 const EXISTING = /conf|bin|script|cmd|device|data|profile|home|key|cert|xmfile|httpd|ctl|psql/i;
 const MADE = /pid|log|sock|state|lock|tmp/i;
-const USERS_OF_AGENT: Readonly<Record<string, string>> = {
-  mysql: "mysql",
-  mariadb: "mysql",
-  pgsql: "postgres",
-  postgresql: "postgres",
-  oracle: "oracle",
-};
 
 export function needKey({ kind, name }: Need): string {
   return `${kind} ${name}`;
@@ -58,7 +51,7 @@ export function needsOf(services: readonly Service[]): Need[] {
         : (parameters["user"] ??
           parameters["pgdba"] ??
           parameters["system_user"] ??
-          USERS_OF_AGENT[service.resource.type.split(/[@.-]/)[0]!]);
+          knownFamily(service.resource.type).user);
       const nic =
         makesInterfaces || isSetByRule(service, "nic", "interface")
           ? undefined

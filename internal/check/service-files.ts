@@ -1,4 +1,5 @@
 /** Where services keep the configuration that must be the same after a failover. */
+import { knownUnit } from "../cib/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { needsOf } from "./needs.ts";
 import { parametersOf } from "./relations.ts";
@@ -14,21 +15,6 @@ export interface ServiceFiles {
   /** The folders that the cluster mounts. Their files exist on one node only. */
   mounts: string[];
 }
-
-/** By unit: the files that its program reads without being told. */
-const USUAL_FILES: Readonly<Record<string, [folder: string, ...names: string[]]>> = {
-  "apache2.service": [
-    "/etc/apache2",
-    "apache2.conf",
-    "ports.conf",
-    "conf-enabled",
-    "mods-enabled",
-    "sites-enabled",
-  ],
-  "haproxy.service": ["/etc/haproxy", "haproxy.cfg", "conf.d"],
-  "httpd.service": ["/etc/httpd", "conf/httpd.conf", "conf.d"],
-  "nginx.service": ["/etc/nginx", "nginx.conf", "conf.d", "sites-enabled"],
-};
 
 /** The paths in a command line or a unit's settings that look like those of configuration. */
 export function configPathsIn(text: string): string[] {
@@ -57,7 +43,7 @@ export function serviceFilesOf(own: readonly Service[], all: readonly Service[])
         return /conf/i.test(parameter) && needs.some(({ name }) => name === value) ? value : [];
       });
       const usual = unitsOf(service).flatMap((unit) => {
-        const [folder, ...names] = USUAL_FILES[unit] ?? [""];
+        const [folder, ...names] = knownUnit(unit).files ?? [""];
         return names.map((name) => `${folder}/${name}`);
       });
       return {

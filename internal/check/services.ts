@@ -1,6 +1,6 @@
 /** The configured resources as the checks see them: one entry for all instances of a clone. */
 import { addScores } from "../base/mod.ts";
-import { isStorageType } from "../cib/mod.ts";
+import { isStorageType, knownAgent } from "../cib/mod.ts";
 import { agentName, isDisabled } from "../crm-output/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
@@ -78,7 +78,7 @@ export function allPrimariesOf(resource: Resource): Resource[] {
 }
 
 export function isAddress({ type }: Resource): boolean {
-  return /^(IPaddr2?|IPv6addr)$/.test(type);
+  return knownAgent(type).claims?.[0] === "address";
 }
 
 /** Whether it makes files or devices appear that other resources look for. */

@@ -1,23 +1,7 @@
 /** The device, address or unit that a resource needs for itself alone. */
 import type { Element } from "../xml/mod.ts";
 import { holdersOf, usualParameters } from "./inheritance.ts";
-
-/** By the agent's type: what it runs, and the parameters that name it. Many agents do not call these unique. */
-const EXCLUSIVE = new Map<string, [noun: string, ...parameters: string[]]>([
-  ["Filesystem", ["device", "device"]],
-  ["IPaddr", ["address", "ip"]],
-  ["IPaddr2", ["address", "ip"]],
-  ["IPv6addr", ["address", "ipv6addr"]],
-  ["LVM", ["volume", "volgrpname"]],
-  ["LVM-activate", ["volume", "vgname", "lvname"]],
-  ["drbd", ["DRBD resource", "drbd_resource"]],
-  ["ZFS", ["pool", "pool"]],
-  ["Raid1", ["array", "raiddev"]],
-  ["mdraid", ["array", "md_dev"]],
-  ["crypt", ["encrypted device", "encrypted_dev"]],
-  ["VirtualDomain", ["virtual machine", "config"]],
-  ["Xen", ["virtual machine", "xmfile"]],
-]);
+import { knownAgent } from "./known-agents.ts";
 
 /** File systems that are made to be mounted more than once. */
 const SHAREABLE = /^(nfs4?|cifs|smbfs|efs|ceph|glusterfs|gfs2|ocfs2|tmpfs|overlay|none)$/;
@@ -28,7 +12,7 @@ export function claimOf(primitive: Element): string | null {
   const type = whole.get("type") ?? "";
   if (["systemd", "service", "lsb"].includes(whole.get("class") ?? ""))
     return `the unit ${type.replace(/\.service$/, "")}`;
-  const [noun, ...names] = EXCLUSIVE.get(type) ?? [];
+  const [noun, ...names] = knownAgent(type).claims ?? [];
   const parameters = usualParameters(primitive);
   const values = names.flatMap((name) => parameters[name] ?? []);
   const isShared =

@@ -2,21 +2,23 @@
 import { isTrue } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { holdersOf, usualParameters } from "./inheritance.ts";
+import { type KnownAgent, knownAgent, knownUnit } from "./known-agents.ts";
 import { usualNvpairs } from "./rules/mod.ts";
 
-const STORAGE =
-  /^(Filesystem|LVM(-activate)?|drbd|Raid1|mdraid|iscsi|ZFS|crypt|rbd|gcp-pd-move|openstack-cinder-volume|.*\.mount)$/;
-const DATABASES =
-  /^(mariadb|mysqld?|galera|pgsql(ms)?|postgresql(-\d+)?|patroni|redis(-server)?|valkey(-server)?|mongod|etcd|rabbitmq-(server|cluster)|slapd|oracle|db2)(@.*)?(\.service)?$/;
-const OTHERS = /^(VirtualDomain|Xen|nfsserver|exportfs|iSCSI(Target|LogicalUnit))$/;
+function dataOf(type: string): KnownAgent["data"] {
+  if (type.endsWith(".mount")) return "storage";
+  // A database's unit may name an instance, and PostgreSQL's its version.
+  const { data } = knownUnit(type.replace(/(?<=^postgresql)-\d+|@.*/g, ""));
+  return data === "database" || data === "cache" ? data : knownAgent(type).data;
+}
 
 /** Whether an agent or a unit of this name makes a device or a file system appear. */
 export function isStorageType(type: string): boolean {
-  return STORAGE.test(type);
+  return dataOf(type) === "storage";
 }
 
 export function isDatabaseType(type: string): boolean {
-  return DATABASES.test(type);
+  return dataOf(type) === "database" || dataOf(type) === "cache";
 }
 
 /** The primitives that would lose or damage data if both sides of a split ran them. */
@@ -29,7 +31,6 @@ export function primitivesWithData(cib: Element): Element[] {
     if (isStorageType(type))
       return !usualParameters(primitive)["options"]?.split(",").includes("ro");
     // A cache may run on both nodes. The copies of another database would each have their own tables.
-    if (clone !== null) return isDatabaseType(type) && !/^(redis|valkey)/.test(type);
-    return isDatabaseType(type) || OTHERS.test(type);
+    return clone === null ? dataOf(type) !== undefined : dataOf(type) === "database";
   });
 }

@@ -35,6 +35,7 @@ export {
   printJobReport,
 } from "./job-reports.ts";
 export { JOB_RECORD, type Job, jobRecordsIn, jobsIn, otherJob, ownerOf } from "./jobs.ts";
+export { type KnownAgent, knownAgent, knownFamily, knownUnit } from "./known-agents.ts";
 export { LEASE_MS, leaseEndMs, leaseUntil } from "./lease.ts";
 export { longParameters, mayHoldTooLong, refuseLongParameters } from "./long-parameters.ts";
 export { memberRuleInput } from "./member-rules.ts";

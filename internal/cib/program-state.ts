@@ -5,11 +5,7 @@
  */
 import type { Element } from "../xml/mod.ts";
 import { DRILL_CONSTRAINT } from "./drill-constraint.ts";
-
-/** The ids of location constraints, the names of permanent node attributes, or those of cluster properties. */
-type Names = Partial<Record<"constraint" | "attribute" | "property", RegExp>>;
-
-const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
+import { DRBD_CONSTRAINT, KNOWN_AGENTS, type WrittenNames } from "./known-agents.ts";
 
 /** The set of cluster properties in which `muster rolling` records its progress. */
 export const ROLLING_SET = "muster-rolling";
@@ -21,26 +17,19 @@ export function rollingValue(cib: Element, key: string): string {
   return set?.child("nvpair", `${ROLLING_SET}-${key}`)?.get("value") ?? "";
 }
 
-const WRITERS: Readonly<Record<string, Names>> = {
-  DRBD: { constraint: DRBD_CONSTRAINT },
-  "muster drill": { constraint: new RegExp(`^${DRILL_CONSTRAINT}$`) },
-  "muster rolling": { property: new RegExp(`^${ROLLING_SET}-`) },
+const WRITERS: readonly (WrittenNames & { by: string })[] = [
+  { by: "muster drill", constraint: new RegExp(`^${DRILL_CONSTRAINT}$`) },
+  { by: "muster rolling", property: new RegExp(`^${ROLLING_SET}-`) },
   // PAF (pgsqlms) is the common agent whose promotion scores are permanent.
-  "the resource's agent": { attribute: /^master-/ },
-  "the agent postgresql": { property: /-last-promotion$/ },
-  "the agent pgsql": { attribute: /-(data-status|master-baseline)$/ },
-  "the agent galera": { attribute: /-(last-committed|safe-to-bootstrap|no-grastate)$/ },
-  "the agent mysql, mariadb, redis or ovndb-servers": { property: /_REPL_INFO$/ },
-  "the agent db2": { attribute: /^db2hadr_/ },
-  "the agent rabbitmq-cluster": { attribute: /^rmq-node-attr-/ },
-  "the agent azure-events": { attribute: /^azure-events/, property: /^azure-events/ },
-  // The administrator sets hana_SID_glob_filter.
-  "SAP HANA": { attribute: /^(hana|lpa)_/, property: /^(hana|lpa)_(?!.*_glob_filter$)/ },
-};
+  { by: "the resource's agent", attribute: /^master-/ },
+  ...Object.entries(KNOWN_AGENTS).flatMap(([type, { writes }]) =>
+    writes ? { by: `the agent ${type}`, ...writes } : [],
+  ),
+];
 
 /** The program that writes a constraint, attribute or property of this name; null if none is known to. */
-export function writerOf(kind: keyof Names, name: string): string | null {
-  return Object.entries(WRITERS).find(([, names]) => names[kind]?.test(name))?.[0] ?? null;
+export function writerOf(kind: keyof WrittenNames, name: string): string | null {
+  return WRITERS.find((writer) => writer[kind]?.test(name))?.by ?? null;
 }
 
 /** Whether a program keeps outdated data from being promoted with the constraint of this id. */

@@ -7,6 +7,7 @@ import { parseBoolean } from "../base/mod.ts";
 import {
   findClusterOption,
   isMoveOrBan,
+  knownAgent,
   ROLLING_SET,
   usualParameters,
   writerOf,
@@ -55,13 +56,6 @@ export function hasUnknownWriter(set: Element, name: string): boolean {
   );
 }
 
-/** The agents that write utilization: the prefix of the parameters that turn this on, and their default. */
-const MEASURING = new Map([
-  ["NodeUtilization", { ofNodes: true, prefix: "", byDefault: true }],
-  ["VirtualDomain", { ofNodes: false, prefix: "autoset_", byDefault: true }],
-  ["Xen", { ofNodes: false, prefix: "autoset_", byDefault: false }],
-]);
-
 function isMeasured(holder: Element, name: string): boolean {
   if (!["cpu", "host_memory", "hv_memory"].includes(name)) return false;
   const isNode = holder.name === "node";
@@ -69,7 +63,7 @@ function isMeasured(holder: Element, name: string): boolean {
     ? (holder.ancestor("configuration")?.descendants("primitive") ?? [])
     : [holder];
   return writers.some((each) => {
-    const agent = MEASURING.get(each.get("type") ?? "");
+    const agent = knownAgent(each.get("type") ?? "").measures;
     if (agent?.ofNodes !== isNode) return false;
     return (
       parseBoolean(usualParameters(each)[`${agent.prefix}utilization_${name}`]) ?? agent.byDefault

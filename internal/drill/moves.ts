@@ -1,14 +1,8 @@
 /** Which moves a drill makes. The scheduler is asked about each of them. */
 import { err, type LocalTime, ok, type Result, shell } from "../base/mod.ts";
-import { drillConstraint, drillConstraintIn, roleInSchema } from "../cib/mod.ts";
+import { drillConstraint, drillConstraintIn, knownAgent, roleInSchema } from "../cib/mod.ts";
 import { explainResource } from "../explain/mod.ts";
-import {
-  ClusterCopy,
-  lostSince,
-  type Placement,
-  placementOf,
-  replicationOf,
-} from "../forecast/mod.ts";
+import { ClusterCopy, lostSince, type Placement, placementOf } from "../forecast/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -87,7 +81,7 @@ export function planMoves(
   const locking = services.filter(
     ({ promoted }, index) =>
       promoted &&
-      primitivesOf(resources[index]!).some(({ type }) => replicationOf(type)?.locksPrimaryOut),
+      primitivesOf(resources[index]!).some(({ type }) => knownAgent(type).locksPrimaryOut),
   );
   const spared = locking.filter((service) => !names.some((name) => isNamed(service, name)));
   const cluster = { cib, time, working, placement: placementOf(working), services, spared };

@@ -25,7 +25,7 @@ export {
   holdsCommitsBack,
 } from "./postgresql.ts";
 export type { MissingQuorum, PartitionVotes } from "./quorum.ts";
-export { DRBD_IN_SYNC, replicasOf, replicationOf, replicationWarnings } from "./replication.ts";
+export { DRBD_IN_SYNC, replicasOf, replicationWarnings } from "./replication.ts";
 export { primitivesMeant, servicesLost } from "./services-lost.ts";
 export { doubledBy, forgottenServices } from "./shutdowns.ts";
 export { type Supposition, suppose } from "./suppose.ts";

@@ -3,7 +3,7 @@
  * monitor, so it can be one monitor interval old.
  */
 import { INFINITY_SCORE, parseScore } from "../base/mod.ts";
-import { evaluateRule, guardsData, usualNvpairs } from "../cib/mod.ts";
+import { evaluateRule, guardsData, type KnownAgent, knownAgent, usualNvpairs } from "../cib/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -45,44 +45,27 @@ const UNKNOWN: Reading = { state: "unknown", evidence: "" };
 /** The last of the four scores in DRBD's `adjust_master_score`, by default. */
 export const DRBD_IN_SYNC = 10_000;
 
-interface Replication {
+interface Reader {
   read(signs: Signs): Reading;
-  /** Every replica counts as behind while one instance is missing. */
-  needsAllPeers?: true;
-  /** A former primary needs a new copy of the data, even after a planned switchover. */
-  locksPrimaryOut?: true;
-  /** An instance catches up during its promotion, and serves only afterwards. */
-  joinsByPromotion?: true;
   /** For an agent that says why nothing is promoted. */
   readWithoutPrimary?(signs: Signs): Reading | undefined;
 }
 
-/** By the agent's type. */
-const AGENTS = new Map<string, Replication>([
-  ["drbd", { read: drbd, needsAllPeers: true }],
-  ["pgsql", { read: pgsql, locksPrimaryOut: true }],
+const READERS: Record<NonNullable<KnownAgent["showsSync"]>, Reader> = {
+  drbd: { read: drbd },
+  pgsql: { read: pgsql },
   // PAF gives a negative score to a standby that is disconnected, starting up or beyond `maxlag`.
-  ["pgsqlms", { read: (signs) => unmeasured(byScore(signs, 1)) }],
-  [
-    "postgresql",
-    {
-      read: ({ id, attribute }) =>
-        ownWord(id, attribute) ?? measuredStandby(id, attribute) ?? UNKNOWN,
-      readWithoutPrimary: ({ id, attribute }) => ownWord(id, attribute),
-    },
-  ],
+  paf: { read: (signs) => unmeasured(byScore(signs, 1)) },
+  postgresql: {
+    read: ({ id, attribute }) =>
+      ownWord(id, attribute) ?? measuredStandby(id, attribute) ?? UNKNOWN,
+    readWithoutPrimary: ({ id, attribute }) => ownWord(id, attribute),
+  },
   // An instance gets a score once it may join.
-  ["galera", { read: behindWithoutScore, readWithoutPrimary: galeraWaits, joinsByPromotion: true }],
-  // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
-  ["redis", { read: behindWithoutScore }],
-  ["SAPHana", { read: hana }],
-  ["SAPHanaController", { read: hana }],
-]);
-
-/** `agent` is a full name, or only the type. */
-export function replicationOf(agent: string): Replication | undefined {
-  return AGENTS.get(agent.split(":").at(-1)!);
-}
+  galera: { read: behindWithoutScore, readWithoutPrimary: galeraWaits },
+  score: { read: behindWithoutScore },
+  hana: { read: hana },
+};
 
 function unmeasured(reading: Reading): Reading {
   return reading.state === "in-sync" ? { ...reading, state: "connected" } : reading;
@@ -152,7 +135,8 @@ export function replicasOf(working: WorkingSet, instances: readonly Resource[]):
     if (guard !== undefined) return { node: host.name, state: "behind", evidence: guard };
     // The type "postgresql" is common, and other providers' agents publish none of our attributes.
     const isForeign = instance.type === "postgresql" && instance.provider !== "muster";
-    const agent = isForeign ? undefined : AGENTS.get(instance.type);
+    const { showsSync } = knownAgent(instance.type);
+    const agent = isForeign || !showsSync ? undefined : READERS[showsSync];
     const read = hasPrimary ? agent?.read : agent?.readWithoutPrimary;
     const properties = working.cib.first("configuration")?.first("crm_config");
     const reading = read?.({

@@ -1,12 +1,8 @@
 /** In which order the nodes take their turns, and what moves then. */
+
 import { err, ok, type Result } from "../base/mod.ts";
-import {
-  ClusterCopy,
-  paragraph,
-  placementOf,
-  replicationOf,
-  setNodePair,
-} from "../forecast/mod.ts";
+import { knownAgent } from "../cib/mod.ts";
+import { ClusterCopy, paragraph, placementOf, setNodePair } from "../forecast/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import type { Facts } from "../status/mod.ts";
 import {
@@ -54,7 +50,7 @@ export function planOf(
   const runs = script === "" ? "" : ` runs the script '${script}',`;
   const restarts = action === "reboot" ? "reboots" : "restarts the cluster software";
   const locking = resources.filter(
-    ({ agent, promotable }) => promotable && replicationOf(agent)?.locksPrimaryOut,
+    ({ agent, promotable }) => promotable && knownAgent(agent).locksPrimaryOut,
   );
   const lines = [
     `Each node in turn goes into standby,${runs} ${restarts}, and returns:`,

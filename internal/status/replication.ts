@@ -1,10 +1,6 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
-import {
-  DATABASE_REMARKS,
-  forcedBootstrap,
-  holdsCommitsBack,
-  replicationOf,
-} from "../forecast/mod.ts";
+import { knownAgent } from "../cib/mod.ts";
+import { DATABASE_REMARKS, forcedBootstrap, holdsCommitsBack } from "../forecast/mod.ts";
 import { asMessage, joined, type Message, nameList, say } from "../messages/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
@@ -18,7 +14,7 @@ export function replicasBehind({ resources }: Facts): Finding[] {
   return resources.flatMap((resource) => {
     const { id, agent, serving, replicas = [] } = resource;
     // Until its first instance serves, the others have nothing to join.
-    if (!serving && replicationOf(agent)?.joinsByPromotion) return [];
+    if (!serving && knownAgent(agent).joinsByPromotion) return [];
     const rejoining = rejoiningNodes(resource);
     if (rejoining.length > 0) {
       const text = say("rejoining.text", { subject: id, nodes: nameList(rejoining) });
@@ -54,7 +50,7 @@ export function replicasBehind({ resources }: Facts): Finding[] {
 export function rejoiningNodes(resource: ResourceState): string[] {
   const { agent, serving, managed, instances, promotedMax = 0 } = resource;
   const hasRoom = instances.filter(({ state }) => state === "promoted").length < promotedMax;
-  if (!serving || !managed || !hasRoom || !replicationOf(agent)?.joinsByPromotion) return [];
+  if (!serving || !managed || !hasRoom || !knownAgent(agent).joinsByPromotion) return [];
   return instances
     .filter(({ state }) => ["starting", "unpromoted", "promoting"].includes(state))
     .map(({ node }) => node)
@@ -116,7 +112,7 @@ export function* databaseRemarks({ resources, nodes }: Facts): Generator<Finding
 /** Where an agent waits, because going on could lose commits. */
 export function decisionsNeeded({ resources, nodes }: Facts): Finding[] {
   return resources.flatMap(({ id, agent, serving, replicas = [] }) => {
-    const toServe = replicationOf(agent)?.joinsByPromotion ? toBootstrap : toPromote;
+    const toServe = knownAgent(agent).joinsByPromotion ? toBootstrap : toPromote;
     const found = replicas.flatMap((each) => (serving ? toRejoin : toServe)(id, each, nodes));
     // Findings of one kind and resource share their id, so the next shows when this one is settled.
     return found.slice(0, 1);

@@ -1,5 +1,5 @@
 /** Parameters that contradict those of another resource or device, or the cluster around them. */
-import { claimOf } from "../../cib/mod.ts";
+import { claimOf, knownAgent } from "../../cib/mod.ts";
 import { type FenceDevice, inStaticList, isBoardAgent, portOf } from "../../fencer/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import { type Cluster, idsOf, namesOf } from "../cluster.ts";
@@ -11,18 +11,6 @@ import type { Check } from "../types.ts";
 const AMT_AGENT = /^fence_amt/;
 /** Parameters by which one address leads to several machines. */
 const ROUTES = ["ipport", "target", "systems_uri"];
-/** These cannot replicate unless they are told of each other's promotions. */
-const NEEDS_NOTIFY = [
-  "drbd",
-  "pgsql",
-  "pgsqlms",
-  "postgresql",
-  "mysql",
-  "mariadb",
-  "redis",
-  "ovndb-servers",
-  "ag",
-];
 const LOCAL_FILE_SYSTEM = /^(ext[234]|xfs|btrfs)$/;
 
 export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
@@ -137,7 +125,7 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
           ({ wanted, resource }) =>
             wanted &&
             resource.top().promotable &&
-            NEEDS_NOTIFY.includes(resource.type) &&
+            knownAgent(resource.type).needsNotify &&
             !resource.top().notify,
         )
         .map(({ resource }) => resource.top().id)
