@@ -9,8 +9,7 @@ import { givenMachineName, Paths, rootPrefix, underRoot } from "../../host/os/mo
 import { namedVotes, quorumText } from "../../pcs/mod.ts";
 import type { Overview } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { now, readCib, readOverview } from "../cluster/mod.ts";
-import { runTool } from "../pcs/mod.ts";
+import { now, readCib, readOverview, readVotes } from "../cluster/mod.ts";
 import { cibOf, confOf, ownConf, readNamed, settingsOf } from "./files.ts";
 
 const TOOL_MS = 10_000;
@@ -52,10 +51,12 @@ export async function liveSource(): Promise<Result<Source>> {
   drillConstraintIn(cib.value.cib)?.remove();
   const source = sourceOf(kind, cib.value.cib, ownConf());
   if (kind === "stopped") return ok({ ...source, self: givenMachineName() ?? self, overview });
-  const text = await quorumText(async (argv) =>
-    kind === "muster" ? runTool(argv, "", null) : { stdout: (await installed(argv)) ?? "" },
-  );
-  const options = { ...source.options, votes: namedVotes(source.cib, text) };
+  // The original Corosync tells its votes only through its tools.
+  const original = (): Promise<string> =>
+    quorumText(async (argv) => ({ stdout: (await installed(argv)) ?? "" }));
+  const votes =
+    kind === "muster" ? await readVotes(source.cib) : namedVotes(source.cib, await original());
+  const options = { ...source.options, votes };
   if (kind === "muster") return ok({ ...source, options, self, overview });
   const name = (await installed(["crm_node", "--name"]))?.trim();
   return ok({ ...source, options, self: name || hostname() });

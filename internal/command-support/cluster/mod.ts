@@ -4,7 +4,7 @@ export { readSaved, type Saved, storeCheck } from "./check-file.ts";
 export { now, PATIENT, readCib, readCibText, readOverview, required } from "./cluster.ts";
 export { giveUpWaitsWhen, unlessGivenUp } from "./give-up.ts";
 export { callersReadAccess } from "./read-access.ts";
-export { PATIENCE_MS, readRing } from "./ring.ts";
+export { PATIENCE_MS, readRing, readVotes } from "./ring.ts";
 export {
   ageOf,
   faultsAge,

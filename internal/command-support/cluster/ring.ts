@@ -1,9 +1,12 @@
-import { err, ok, type Result } from "../../base/mod.ts";
+import { err, ok, type Result, tieVotes } from "../../base/mod.ts";
+import { readTieBreaker } from "../../corosync-conf/mod.ts";
+import type { PartitionVotes } from "../../forecast/mod.ts";
 import type { CmapEntry, QuorumAnswer, StatusAnswer } from "../../host/clients/mod.ts";
 import { askRing } from "../../host/clients/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
 import { survivableLosses } from "../../qdevice/mod.ts";
 import type { Ring } from "../../status/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 
 /** Shorter than the 10 s after which Prometheus gives a scrape up. */
 export const PATIENCE_MS = 5_000;
@@ -42,6 +45,41 @@ export async function askForRing(): Promise<Result<Ring, "silent" | "unavailable
   });
 }
 
+/** The votes of this node's partition, for a forecast; null when the ring does not answer. */
+export async function readVotes(cib: Element): Promise<PartitionVotes | null> {
+  const socket = underRoot(Paths.ringSocket);
+  const quorum = await askRing(socket, "quorum", {});
+  if (!quorum.ok || quorum.value.provider === null) return null;
+  const breaksTies = quorum.value.flags.includes("AutoTieBreaker");
+  const keys = breaksTies ? await askRing(socket, "cmap", {}) : null;
+  return votesOf(quorum.value, keys?.ok ? keys.value : [], cib);
+}
+
+/** With the CIB's names: the ring knows a node without a `name` in corosync.conf by its address. */
+export function votesOf(quorum: QuorumAnswer, keys: CmapEntry[], cib: Element): PartitionVotes {
+  const { totalVotes: total, neededVotes: needed, device, flags, expectedVotes } = quorum;
+  const nodes = cib.first("configuration")?.first("nodes");
+  const rule = keys.find(({ key }) => key === "quorum.auto_tie_breaker_node");
+  const members = membersOf({ ...quorum, device: null }).map(({ nodeId, name, votes }) => ({
+    name: nodes?.child("node", String(nodeId))?.get("uname") ?? name,
+    votes,
+    hasDeviceVote:
+      device !== null && quorum.nodes.some((node) => node.nodeId === nodeId && hasDeviceVote(node)),
+  }));
+  return {
+    total,
+    needed,
+    members,
+    ...(device && { device: { votes: device.votes, casts: device.casts } }),
+    ...(flags.includes("AutoTieBreaker") && { tie: tieVotes(expectedVotes) }),
+    ...(rule && { tieRule: readTieBreaker(String(rule.value)) }),
+  };
+}
+
+function hasDeviceVote({ device }: QuorumAnswer["nodes"][number]): boolean {
+  return device.startsWith("A,V,");
+}
+
 function membersOf({ members, names, nodes, device }: QuorumAnswer): Ring["members"] {
   const voters = members.map((nodeId) => ({
     nodeId,
@@ -61,10 +99,7 @@ function deviceOf({
   totalVotes: total,
 }: QuorumAnswer): Pick<Ring, "device"> {
   if (device === null) return {};
-  const members = nodes.map(({ votes, device: letters }) => ({
-    votes,
-    hasDeviceVote: letters.startsWith("A,V,"),
-  }));
+  const members = nodes.map((node) => ({ votes: node.votes, hasDeviceVote: hasDeviceVote(node) }));
   const survives = quorate ? survivableLosses({ needed, total, device, members }) : null;
   return { device: { connected: device.connected, casts: device.casts, survives } };
 }

@@ -1,13 +1,13 @@
 /** The live cluster, as planned work reads and changes it. */
 
 import { callEngine } from "../../host/clients/mod.ts";
-import { namedVotes, quorumText } from "../../pcs/mod.ts";
 import { unpackStatus } from "../../scheduler/mod.ts";
 import type { Absence } from "../../status/mod.ts";
 import { POLL_MS, type Snapshot } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { liveCib, runToolAgainst } from "../pcs/mod.ts";
+import { liveCib } from "../pcs/mod.ts";
 import { now, readCib, readOverview } from "./cluster.ts";
+import { readVotes } from "./ring.ts";
 
 const EDIT_ATTEMPTS = 10;
 
@@ -27,9 +27,7 @@ async function lookOnce(idleMs: number): Promise<Snapshot | Absence> {
   const cib = await readCib();
   if (facts.engine !== "running") return facts.engine;
   if (!cib.ok) return cib.error;
-  // Inside this process, whose executable the script may have replaced.
-  const text = await quorumText((argv) => runToolAgainst(async () => null, argv, ""));
-  const votes = namedVotes(cib.value, text);
+  const votes = await readVotes(cib.value);
   const time = now();
   return {
     cib: cib.value,

@@ -6,4 +6,4 @@ export { fileCib } from "./file-cib.ts";
 export { attempt, readText } from "./files.ts";
 export { liveCib } from "./live-cib.ts";
 export { filesBelow, machineFacts } from "./machine.ts";
-export { runTool, runToolAgainst } from "./tools.ts";
+export { runTool } from "./tools.ts";
