@@ -1,8 +1,7 @@
 /** `muster drill --fence NODE --prove-watchdog`. The node is emptied first, since its watchdog may turn out not to fire. */
 import { shell } from "../../internal/base/mod.ts";
-import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { out, UsageError } from "../../internal/command-support/program/mod.ts";
+import { UsageError } from "../../internal/command-support/program/mod.ts";
 import {
   type NodeJob,
   proveWatchdog,
@@ -11,13 +10,11 @@ import {
   watchdogOf,
 } from "../../internal/command-support/setup/mod.ts";
 import { startStep } from "../../internal/init/mod.ts";
-import { firstOf, healthOf, lostSince, until } from "../../internal/work/mod.ts";
 
 const RECOVERY_MS = 900_000;
 
-export async function watchdogDrill(node: string, withinMs = RECOVERY_MS): Promise<NodeJob> {
-  const before = await runningCluster();
-  const { facts } = before;
+export async function watchdogDrill(node: string, recoveryMs = RECOVERY_MS): Promise<NodeJob> {
+  const { facts } = await runningCluster();
   const state = facts.nodes.find(({ name, type }) => name === node && type === "member")?.state;
   if (state === undefined) throw new UsageError(`'${node}' is not a cluster node`);
   if (!facts.fencing.watchdog || facts.fencing.livesOnDisks)
@@ -31,16 +28,7 @@ export async function watchdogDrill(node: string, withinMs = RECOVERY_MS): Promi
     const proof = await proveWatchdog(env.nodes, node);
     if (!proof.ok)
       return `${proof.error}\n${node} was not started again. Repeat this drill after the repair, or run '${shell`pcs cluster start ${node}`}'.`;
-    const unstarted = await runSteps(env, [startStep(node)]);
-    if (unstarted !== null) return unstarted;
-    const recovered = await until(LIVE_SITE, (now) => firstOf(lostSince(healthOf(before), now)), {
-      withinMs,
-    });
-    if (recovered.ok)
-      out(
-        `The drill has passed: ${node} is back, and the wait for its watchdog now follows from that time.\n`,
-      );
-    return recovered.ok ? null : recovered.error;
+    return runSteps(env, [startStep(node)]);
   };
   const plan = [
     `The services of ${node} move to other nodes, and the cluster is stopped there.`,
@@ -51,5 +39,7 @@ export async function watchdogDrill(node: string, withinMs = RECOVERY_MS): Promi
     step: { kind: state === "offline" ? "change" : "drain", node },
     plan,
     work,
+    done: `The drill has passed: ${node} is back, and the wait for its watchdog now follows from that time.`,
+    recoveryMs,
   };
 }

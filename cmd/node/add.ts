@@ -119,16 +119,9 @@ async function addNode(options: Given<typeof OPTIONS>): Promise<number> {
       `${failure.trimEnd()}\nCorrect the cause. If 'pcs status' lists ${name}, run '${shell`muster node remove ${name}`}'. Then repeat this command.`
     );
   };
-  if (
-    (await runJob({ command: "node add", step: { kind: "change" }, plan, work }, options)) !==
-    "done"
-  )
-    return 1;
-  if (!options["dry-run"])
-    out(
-      `${name} is a node of the cluster. 'muster check' tells whether it has all that your services need.\n`,
-    );
-  return 0;
+  const done = `${name} is a node of the cluster. 'muster check' tells whether it has all that your services need.`;
+  const job = { command: "node add", step: { kind: "change" }, plan, work, done } as const;
+  return (await runJob(job, options)) === "done" ? 0 : 1;
 }
 
 function* clusterProblems(

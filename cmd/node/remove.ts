@@ -4,7 +4,6 @@ import {
   form,
   type Given,
   JOB_OPTIONS,
-  out,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
 import {
@@ -80,7 +79,6 @@ async function removeNode(options: Given<typeof OPTIONS>): Promise<number> {
     ...steps.map((each) => `  ${stepLine(each)}`),
   ];
   const work = (): Promise<string | null> => runSteps(env, steps, found, password);
-  if ((await runJob({ command: "node remove", step, plan, work }, options)) !== "done") return 1;
-  if (!options["dry-run"]) out(`${name} is removed.\n`);
-  return 0;
+  const job = { command: "node remove", step, plan, work, done: `${name} is removed.` };
+  return (await runJob({ ...job, removed: name }, options)) === "done" ? 0 : 1;
 }

@@ -3,6 +3,14 @@ export { absenceOf } from "./absence.ts";
 export { objections, type Step } from "./gate.ts";
 export { type Lock, type Runner, type Store, withLock } from "./lock.ts";
 export { doubtsOf, WATCH_MS, Watch } from "./proof.ts";
-export { firstOf, Health, healthOf, lostSince, newInCheck, troubleSince } from "./recovery.ts";
+export {
+  firstOf,
+  Health,
+  harmSince,
+  healthOf,
+  lostSince,
+  newInCheck,
+  troubleSince,
+} from "./recovery.ts";
 export * from "./snapshot.ts";
 export * from "./until.ts";

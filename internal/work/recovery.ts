@@ -16,7 +16,8 @@ import {
   Overview,
   serves,
 } from "../status/mod.ts";
-import { isInStandby, isUp, type Snapshot } from "./snapshot.ts";
+import { isInStandby, isUp, type Snapshot, servicesIn } from "./snapshot.ts";
+import { type Site, untilChecked } from "./until.ts";
 
 /**
  * The cluster before a job. It is stored, and release 0.4.0 stored it without the check's findings.
@@ -47,14 +48,20 @@ export function firstOf([message]: Iterable<Message>): string | null {
 
 /**
  * What is wrong now and was not before; nothing if the cluster is as healthy as before. Services may run on
- * other nodes. The remote node `fenced` leaves a failure of its connection behind.
+ * other nodes. The remote node `fenced` leaves a failure of its connection behind, and the node
+ * `removed` takes its instances of clones along.
  */
-export function* lostSince(before: Health, now: Snapshot, fenced?: string): Generator<Message> {
+export function* lostSince(
+  before: Health,
+  now: Snapshot,
+  fenced?: string,
+  removed?: string,
+): Generator<Message> {
   const { facts } = now;
   for (const { name, standby } of before.nodes)
     if (!standby && isUp(facts, name) && isInStandby(facts, name))
       yield say("work.standby", { node: name });
-  yield* gravestFirst([...newInState(before, facts), ...newInCheck(before, now)])
+  yield* gravestFirst([...newInState(before, facts, removed), ...newInCheck(before, now)])
     .filter(({ kind, subject }) => kind !== "failed-before" || subject !== fenced)
     .map(messageOf);
   for (const { id, checks = [] } of facts.resources)
@@ -65,10 +72,30 @@ export function* lostSince(before: Health, now: Snapshot, fenced?: string): Gene
 }
 
 /**
+ * The last judgement of a job on one node: null once the cluster is as healthy as before. Otherwise
+ * what it lacks, and whether the services that worked before still do.
+ */
+export async function harmSince(
+  site: Site,
+  before: Snapshot,
+  { withinMs, removed }: { withinMs: number; removed?: string | undefined },
+): Promise<{ why: string; stillServes: boolean } | null> {
+  const lacks = (now: Snapshot): string | null =>
+    firstOf(lostSince(healthOf(before), now, undefined, removed));
+  const recovered = await untilChecked(site, lacks, { withinMs });
+  if (recovered.ok) return null;
+  const serving = (seen: Snapshot | null): string[] =>
+    seen?.facts.resources.flatMap(({ id, serving }) => (serving ? id : [])) ?? [];
+  const [earlier, still] = [serving(before), serving(await site.look())];
+  const isKept = (id: string): boolean => still.includes(id) || !earlier.includes(id);
+  return { why: recovered.error, stillServes: servicesIn(before).every(isKept) };
+}
+
+/**
  * The findings of the status that are new. Acknowledged findings count too, and so do failures that
  * the cluster has repaired.
  */
-function newInState(before: Facts, now: Facts): Finding[] {
+function newInState(before: Facts, now: Facts, removed?: string): Finding[] {
   const findingsOf = (facts: Facts): Finding[] =>
     judge({ ...facts, acknowledged: [] }).findings.filter(
       ({ kind, severity }) => severity !== "notice" || kind === "failed-before",
@@ -77,7 +104,7 @@ function newInState(before: Facts, now: Facts): Finding[] {
   const known = new Set(findingsOf(before).map(keyOf));
   const earlier = new Map(before.resources.map(({ id, instances }) => [id, instances]));
   const thinned = now.resources.flatMap(({ id, instances }) => {
-    const old = earlier.get(id) ?? [];
+    const old = (earlier.get(id) ?? []).filter(({ node }) => node !== removed);
     if (instances.length < old.length) return finding("instances-stopped", id);
     return instances.filter(serves).length < old.filter(serves).length
       ? finding("promotions-missing", id)

@@ -1,11 +1,13 @@
 /** The refusals and waits of planned work that the table of degraded clusters does not reach. */
 import { expect, test } from "bun:test";
+import { ok } from "../../internal/base/mod.ts";
 import { type ClusterCopy, setPair } from "../../internal/forecast/mod.ts";
 import { readRun, work, writeRun } from "../../internal/rolling/mod.ts";
 import { judge } from "../../internal/status/mod.ts";
 import {
   doubtsOf,
   firstOf,
+  harmSince,
   healthOf,
   lostSince,
   objections,
@@ -108,6 +110,36 @@ test("a node that does not answer the check leaves the redundancy unknown, and t
   };
   expect(judge(now.facts, now.checked).assessment.redundancy).toBe("unknown");
   expect([...doubtsOf(now, [])]).toEqual([expect.stringContaining("node2")]);
+});
+
+test("a job on a node ends with the status and a check, and a removed node may take its instances along", async () => {
+  const before = { ...HEALTHY, checked: found({}) };
+  const harm = (now: Snapshot, checked = before.checked, removed?: string) => {
+    const site = {
+      ...new PaperSite().runner,
+      look: async () => now,
+      check: async () => ok(checked),
+    };
+    return harmSince(site, before, { withinMs: 2_000, removed });
+  };
+  expect(await harm(HEALTHY)).toBeNull();
+  expect(await harm(HEALTHY, found({ report: invalid }))).toEqual({
+    why: expect.stringContaining("validation-fails:fs"),
+    stillServes: true,
+  });
+  const banned = after((copy) => {
+    for (const node of ["node1", "node2", "node3"]) addConstraint(copy.cib, ban("fs", node));
+    copy.settle();
+  });
+  expect(await harm(banned)).toEqual({ why: expect.stringContaining("fs"), stillServes: false });
+  const { facts } = HEALTHY;
+  const resources = facts.resources.map((each) => ({
+    ...each,
+    instances: each.instances.filter(({ node }) => !each.cloned || node !== "node3"),
+  }));
+  const smaller = { ...HEALTHY, facts: { ...facts, resources } };
+  expect(await harm(smaller)).toMatchObject({ stillServes: true });
+  expect(await harm(smaller, before.checked, "node3")).toBeNull();
 });
 
 test("a new finding of the check counts, unless every upgrade has it or it is acknowledged", () => {

@@ -3,6 +3,7 @@ import { printable } from "../../base/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
 import {
   firstOf,
+  harmSince,
   NO_CLUSTER,
   objections,
   type Snapshot,
@@ -10,12 +11,14 @@ import {
   withLock,
 } from "../../work/mod.ts";
 import { LIVE_SITE } from "../check/mod.ts";
-import { look } from "../cluster/mod.ts";
+import { look, showingProgress } from "../cluster/mod.ts";
 import { liveCib, makeEnvironment } from "../pcs/mod.ts";
-import { complainAs, confirm, out, thisRunner, UsageError } from "../program/mod.ts";
+import { complainAs, confirm, errOut, out, thisRunner, UsageError } from "../program/mod.ts";
 
 /** How long a cluster may still be busy when the work is to begin. */
 const BUSY_MS = 30_000;
+/** How long the idle cluster may then be less healthy than before. */
+const RECOVERY_MS = 30_000;
 
 export interface NodeJob {
   /** The words after `muster`. */
@@ -24,6 +27,14 @@ export interface NodeJob {
   plan: string[];
   /** Null, or why it has failed. */
   work(): Promise<string | null>;
+  /** What to say once it has succeeded. */
+  done?: string;
+  removed?: string;
+  /**
+   * The job fails unless the cluster is as healthy as before within this time. Without it, only a
+   * service that is down fails the job: a new node often lacks a program, and fewer nodes survive less.
+   */
+  recoveryMs?: number;
 }
 
 export async function runningCluster(): Promise<Snapshot> {
@@ -34,9 +45,9 @@ export async function runningCluster(): Promise<Snapshot> {
   return now;
 }
 
-/** Shows the plan, asks, and does the work. The gate is asked again after the answer. */
+/** Shows the plan, asks, does the work and judges the outcome. The gate is asked again after the answer. */
 export async function runJob(
-  { command, step, plan, work }: NodeJob,
+  { command, step, plan, work, done, removed, recoveryMs }: NodeJob,
   options: { yes?: boolean | undefined; "dry-run"?: boolean | undefined },
 ): Promise<"done" | "failed" | "refused"> {
   const tell = (text: string): void => complainAs(command, text);
@@ -46,25 +57,37 @@ export async function runJob(
   };
   const checked = step.kind === "change" ? null : await LIVE_SITE.check();
   if (checked?.ok === false) return refused(checked.error);
-  const whyNot = async (job?: Step["job"]): Promise<string | null> => {
-    const now = await runningCluster();
+  const whyNot = (now: Snapshot, job?: Step["job"]): string | null => {
     if (step.node === now.facts.seenFrom)
       return `${step.node} is this node; run the command on another one`;
     return firstOf(objections({ ...now, checked: checked?.value }, { ...step, job }));
   };
-  const objection = await whyNot();
+  const objection = whyNot(await runningCluster());
   if (objection !== null) return refused(objection);
   out(plan.map((line) => `${printable(line)}\n`).join(""));
   if (options["dry-run"]) return "done";
   const refusal = options.yes ? null : confirm("Go ahead? [y/N] ");
   if (refusal !== null) return refused(refusal);
+  const harmDone = async (before: Snapshot): Promise<string | null> => {
+    const withinMs = recoveryMs ?? RECOVERY_MS;
+    const harm = await showingProgress(harmSince(LIVE_SITE, before, { withinMs, removed }));
+    if (harm === null) return null;
+    const why = `all steps were carried out, but the cluster is not as healthy as before: ${harm.why}`;
+    if (recoveryMs !== undefined || !harm.stillServes) return why;
+    errOut(`Warning: ${printable(why)}\n`);
+    return null;
+  };
   const ran = await withLock(
     { store: liveCib(), runner: thisRunner(() => false), kind: command },
     async (lock) => {
-      const late = await whyNot(lock);
+      // A change may be the repair, so a check that fails does not hold it up.
+      const known = checked ?? (await LIVE_SITE.check());
+      const before = { ...(await runningCluster()), checked: known.ok ? known.value : undefined };
+      const late = whyNot(before, lock);
       if (late !== null) return refused(late);
-      const failure = await work();
+      const failure = (await work()) ?? (await harmDone(before));
       if (failure !== null) tell(failure);
+      else if (done !== undefined) out(`${done}\n`);
       return failure === null ? "done" : "failed";
     },
   );
