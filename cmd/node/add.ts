@@ -128,7 +128,8 @@ function* clusterProblems(
   { now, conf, self, fencing: { kind } }: Members,
   { name, addresses }: Wishes["nodes"][number],
 ): Generator<Problem> {
-  const { cib, votes, working } = now;
+  const { cib, working } = now;
+  const votes = now.facts.ring?.votes;
   if (conf.nodes.some((node) => node.name?.toLowerCase() === name.toLowerCase())) {
     yield [
       `${name} is a node already.`,
@@ -141,11 +142,7 @@ function* clusterProblems(
       `Each node of this cluster has ${self.addresses.length} address(es).`,
       `Write ${name}=ADDRESS[,ADDRESS] with one address in each network, in the order of ${self.addresses.join()}.`,
     ];
-  if (
-    conf.nodes.length > 1 &&
-    votes?.expected !== undefined &&
-    votes.total < votesNeeded(votes.expected + 1)
-  )
+  if (conf.nodes.length > 1 && votes && votes.total < votesNeeded(votes.expected + 1))
     yield [
       `The cluster would have no quorum until ${name} has started, and would stop its services.`,
       "First bring back the nodes or the arbitrator that are away, or remove a node that is gone for good.",
