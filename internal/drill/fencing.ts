@@ -1,7 +1,7 @@
 /** What a drill expects when it fences a node. */
 
 import { onlyBlocksDisks } from "../fencer/mod.ts";
-import { type Forecast, lostSince, placementOf } from "../forecast/mod.ts";
+import { type Forecast, placementOf, stoppedSince } from "../forecast/mod.ts";
 import { resourceParameters, type WorkingSet } from "../scheduler/mod.ts";
 import type { Facts } from "../status/mod.ts";
 import { absenceOf, type Snapshot, type Step } from "../work/mod.ts";
@@ -27,7 +27,7 @@ export function planFencing(now: Snapshot, node: string): FencingPlan {
   return {
     node,
     outages: forecast.outages.filter(({ resource, to }) => to !== null && isService(resource)),
-    stranded: lostSince(placementOf(working).values(), after),
+    stranded: stoppedSince(placementOf(working).values(), after),
     staysOff: leavesOff(working, facts, node),
     warnings: forecast.warnings,
     unknowns: forecast.unknowns,

@@ -2,7 +2,7 @@
 import { err, type LocalTime, ok, type Result, shell } from "../base/mod.ts";
 import { drillConstraint, drillConstraintIn, knownAgent, roleInSchema } from "../cib/mod.ts";
 import { explainResource } from "../explain/mod.ts";
-import { ClusterCopy, lostSince, type Placement, placementOf } from "../forecast/mod.ts";
+import { ClusterCopy, type Placement, placementOf, stoppedSince } from "../forecast/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -147,7 +147,7 @@ function tryMove(cluster: Cluster, service: Service, from: string, to: string): 
   orderMove(copy.cib, { service, to }, time.nowMs + 3_600_000);
   const after = placementOf(copy.settle());
   if (nodeOf(service, after) !== to) return err(whyNot(cluster, service, to));
-  const lost = lostSince(placement.values(), after);
+  const lost = stoppedSince(placement.values(), after);
   if (lost.length > 0) return err(`${lost.join(", ")} would stop`);
   const others = services.filter((each) => each !== service);
   const followers = others.filter(

@@ -1,7 +1,7 @@
 /** Carries out the plan of a drill. */
 import { type Result, shell } from "../base/mod.ts";
 import { DRILL_CONSTRAINT, drillConstraintIn, propertiesOf } from "../cib/mod.ts";
-import { placementOf, lostSince as stoppedSince } from "../forecast/mod.ts";
+import { placementOf, stoppedSince } from "../forecast/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import {
   firstOf,

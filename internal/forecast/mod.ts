@@ -13,10 +13,10 @@ export { pairsOf, setNodePair, setPair } from "./pairs.ts";
 export {
   lineage,
   liveNodes,
-  lostSince,
   placementOf,
   primitivesNamed,
   serviceName,
+  stoppedSince,
 } from "./placement.ts";
 export {
   DATABASE_REMARKS,

@@ -40,7 +40,7 @@ export function primitivesNamed(working: WorkingSet, id: string): Resource[] {
 }
 
 /** The primitives that ran, or were promoted, and no longer are on any node. */
-export function lostSince(
+export function stoppedSince(
   before: Iterable<Placement>,
   after: ReadonlyMap<string, Placement>,
 ): string[] {

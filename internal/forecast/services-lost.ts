@@ -1,6 +1,6 @@
 /** Which services a planned step takes down. */
 import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
-import { lostSince, placementOf, primitivesNamed, serviceName } from "./placement.ts";
+import { placementOf, primitivesNamed, serviceName, stoppedSince } from "./placement.ts";
 
 /**
  * The services that run or are promoted in `before`, and on no node in `after`. `intended` are the ids of
@@ -23,7 +23,7 @@ export function servicesLost(
     .filter((each) => each.cls === "stonith" || each.orphan || hasRunningTwin(each));
   const counted = placementOf(before);
   for (const each of [...named, ...spare]) counted.delete(serviceName(each));
-  return lostSince(counted.values(), placement);
+  return stoppedSince(counted.values(), placement);
 }
 
 /** The primitives of these resources or tags. */

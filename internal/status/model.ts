@@ -42,9 +42,19 @@ export const NodeState = z
   .meta({ id: "Node" });
 export type NodeState = z.infer<typeof NodeState>;
 
-/** A node in standby or maintenance counts as online, and so does one that is leaving. */
-export function isOnline({ state }: NodeState): boolean {
-  return !["offline", "unclean", "joining"].includes(state);
+/** The node is in the cluster, even if it is still joining or already leaving. */
+export function isPresent({ state }: NodeState): boolean {
+  return state !== "offline" && state !== "unclean";
+}
+
+/** It has joined. A node in standby or maintenance counts as online, and so does one that is leaving. */
+export function isOnline(node: NodeState): boolean {
+  return isPresent(node) && node.state !== "joining";
+}
+
+/** It has joined, and is neither leaving nor in maintenance. Planned work needs that. */
+export function isOnlineAndManaged({ state }: NodeState): boolean {
+  return state === "online" || state === "standby";
 }
 
 const ACTIVE_STATES = [

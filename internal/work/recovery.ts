@@ -11,6 +11,7 @@ import {
   finding,
   gravestFirst,
   isOfCheck,
+  isPresent,
   judge,
   messagesOf,
   Overview,
@@ -148,9 +149,7 @@ export function troubleSince(
   );
   if (failure !== undefined) return failureText(failure);
   const membersUp = ({ nodes }: Facts): string[] =>
-    nodes
-      .filter(({ type, state }) => type === "member" && state !== "offline" && state !== "unclean")
-      .map(({ name }) => name);
+    nodes.filter((node) => node.type === "member" && isPresent(node)).map(({ name }) => name);
   const stillUp = membersUp(now);
   const lost = membersUp(before).find((name) => counts(name) && !stillUp.includes(name));
   if (lost !== undefined) return `${lost} has left the cluster`;

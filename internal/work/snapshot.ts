@@ -1,7 +1,7 @@
 import type { LocalTime } from "../base/mod.ts";
 import { type PartitionVotes, primitivesMeant } from "../forecast/mod.ts";
 import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
-import { type Facts, type Finding, factsOf } from "../status/mod.ts";
+import { type Facts, type Finding, factsOf, isOnlineAndManaged } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** The cluster as one node sees it at one moment. */
@@ -24,9 +24,7 @@ export function snapshotOf(cib: Element, time: LocalTime, seenFrom = ""): Snapsh
 }
 
 export function isUp({ nodes }: Facts, node: string): boolean {
-  return nodes.some(
-    ({ name, state }) => name === node && (state === "online" || state === "standby"),
-  );
+  return nodes.some((each) => each.name === node && isOnlineAndManaged(each));
 }
 
 export function isInStandby({ nodes }: Facts, node: string): boolean {
