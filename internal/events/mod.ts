@@ -1,5 +1,5 @@
 export { messageOf, record, recorded } from "./log-line.ts";
-export { MISSES, type Miss, missMessage } from "./misses.ts";
+export { MISSES, type Miss, meaningOf, missMessage } from "./misses.ts";
 export { faultOf, fencingMessage, HUMAN, isProbe, operationMessage } from "./outcomes.ts";
 export { hasPacemakerWording, ownTextOf, PacemakerLines, withOwnText } from "./pacemaker-lines.ts";
 export {

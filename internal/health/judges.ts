@@ -5,7 +5,7 @@
  */
 import type { Instant } from "../base/mod.ts";
 import { type HealthCheck, PATIENCE_MS } from "../cib/mod.ts";
-import type { Miss } from "../events/mod.ts";
+import { type Miss, meaningOf } from "../events/mod.ts";
 import { Comparison, Deadlines } from "./comparison.ts";
 import type { Outlook, Report } from "./report.ts";
 
@@ -78,7 +78,7 @@ interface Run {
  * reason for a restart.
  */
 function isAnswer(miss: Miss | undefined): boolean {
-  return ["status", "exit", "no-http", "broken-off"].includes(miss?.code ?? "");
+  return meaningOf(miss) === "answer";
 }
 
 export class ServiceJudge {

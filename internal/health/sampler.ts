@@ -1,5 +1,5 @@
 import { type FollowedAddress, type HealthCheck, PATIENCE_MS } from "../cib/mod.ts";
-import type { Miss } from "../events/mod.ts";
+import { type Miss, meaningOf } from "../events/mod.ts";
 import type { Cancel } from "../ports/mod.ts";
 import { printReport, type Report } from "./report.ts";
 
@@ -15,12 +15,6 @@ const NETWORK_TIMEOUT_MS = 1_500;
  * How long it usually takes to notice that a network is lost, although the carrier is still there.
  */
 export const NETWORK_NOTICE_MS = NETWORK_TIMEOUT_MS + 2 * TICK_MS;
-/** These misses are faults of the check itself, and say nothing about the service. */
-const INCONCLUSIVE: Miss["code"][] = ["foreign-address", "bad-program", "cannot-ask"];
-/**
- * The kernel is sure of these misses, so the check fails as soon as a second attempt confirms one.
- */
-const CERTAIN: Miss["code"][] = ["no-interface", "no-carrier"];
 
 const SILENT: Miss = { code: "silent", detail: "" };
 
@@ -37,7 +31,7 @@ export function missedForMs(
   miss: Miss | undefined,
   timeoutMs: number = NETWORK_TIMEOUT_MS,
 ): number {
-  return miss && CERTAIN.includes(miss.code) ? TICK_MS : timeoutMs;
+  return meaningOf(miss) === "certain" ? TICK_MS : timeoutMs;
 }
 
 /**
@@ -129,13 +123,13 @@ export class Sampler {
       if (!this.#open.delete(open)) return;
       // A request that was passed over is lost, and must leave its place to a newer one.
       for (const each of this.#open) if (each.isOverdue) this.#drop(each);
-      const passes = sample.miss === undefined || sample.miss.code === "not-on-address";
+      const passes = meaningOf(sample.miss) === "pass";
       if (passes && open.isOverdue)
         return this.#told?.state === "failing"
           ? this.#tell({ ...this.#told, isLate: true })
           : undefined;
       this.#last = sample;
-      if (!passes && !INCONCLUSIVE.includes(sample.miss!.code)) return this.#judgeWait();
+      if (!passes && meaningOf(sample.miss) !== "inconclusive") return this.#judgeWait();
       this.#askedAt = null;
       this.#report(passes ? "passing" : "unknown");
       this.#last = {};
