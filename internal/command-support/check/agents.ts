@@ -1,5 +1,4 @@
 /** Looks at this node's agents and units, and has agents validate their parameters. */
-import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { builtinAgents } from "../../../agents/mod.ts";
 import { CRM_FEATURE_SET, md5, Ocf, plainText } from "../../base/mod.ts";
@@ -13,7 +12,7 @@ import {
   ownCommand,
   spawn,
 } from "../../host/agents/mod.ts";
-import { underRoot } from "../../host/os/mod.ts";
+import { textOrEmpty, underRoot } from "../../host/os/mod.ts";
 import { loadAgent, parseAgentName } from "../../pcs/mod.ts";
 import type { SpawnRequest, SpawnResult } from "../../ports/mod.ts";
 import { HIDDEN, outputWithoutSecrets } from "../../secrets/mod.ts";
@@ -49,7 +48,7 @@ export function agentId(name: string): AgentId {
 function unitState({ load, files }: ShownUnit): AgentState {
   const problems: Record<string, string> = { "not-found": "is not installed", masked: "is masked" };
   const problem = load === "loaded" ? null : (problems[load] ?? "cannot be loaded");
-  return { problem, digest: md5(files.map(textOf).join("\n")) };
+  return { problem, digest: md5(files.map((file) => textOrEmpty(file, "latin1")).join("\n")) };
 }
 
 function fileState(agent: AgentId): AgentState {
@@ -58,16 +57,8 @@ function fileState(agent: AgentId): AgentState {
   if (program === "/bin/sh" || program === ownCommand()[0]) return { problem: null, digest: "" };
   return {
     problem: isExecutable(program) ? null : "is not executable",
-    digest: md5(textOf(program)),
+    digest: md5(textOrEmpty(program, "latin1")),
   };
-}
-
-function textOf(path: string): string {
-  try {
-    return readFileSync(path, "latin1");
-  } catch {
-    return "";
-  }
 }
 
 type Validated = Pick<NodeReport, "invalid" | "unvalidated"> & {

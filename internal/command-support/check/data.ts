@@ -1,5 +1,5 @@
 /** Looks at where the services on this node keep data. It never touches a remote file system, whose server may be lost. */
-import { readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
+import { readdirSync, readlinkSync, statSync } from "node:fs";
 import {
   type DataWatch,
   localFolders,
@@ -7,7 +7,7 @@ import {
   parseMounts,
   type SeenProcess,
 } from "../../check/mod.ts";
-import { rootPrefix, statFields, within } from "../../host/os/mod.ts";
+import { rootPrefix, statFields, textOrEmpty, within } from "../../host/os/mod.ts";
 import { installed } from "./source.ts";
 import { type ShownUnit, showUnits } from "./units.ts";
 
@@ -23,7 +23,7 @@ export async function localData(
   const found: Record<string, string[]> = {};
   if (rootPrefix() !== "" || watches.length === 0) return found;
   const deadline = performance.now() + timeoutMs;
-  const [all, machine] = [allProcesses(), parseMounts(textOf("/proc/self/mountinfo"))];
+  const [all, machine] = [allProcesses(), parseMounts(textOrEmpty("/proc/self/mountinfo"))];
   const lookAtAll = async (): Promise<void> => {
     for (const watch of watches) {
       if (performance.now() > deadline) return;
@@ -63,7 +63,7 @@ function allProcesses(): Process[] {
     .map((pid) => ({
       pid,
       session: statFields(`/proc/${pid}/stat`)?.[3],
-      cgroups: textOf(`/proc/${pid}/cgroup`).replaceAll("\n", "/\n"),
+      cgroups: textOrEmpty(`/proc/${pid}/cgroup`).replaceAll("\n", "/\n"),
     }));
 }
 
@@ -72,7 +72,7 @@ function ownerTest(watch: DataWatch, units: ShownUnit[]): (process: Process) => 
     return ({ cgroups }) =>
       units.some(({ cgroup }) => cgroup !== "" && cgroups.includes(`:${cgroup}/`));
   // The agent gives the program a session of its own, and notes its number.
-  const [leader] = textOf(`/run/resource-agents/process-${watch.resource}.pid`).split(" ");
+  const [leader] = textOrEmpty(`/run/resource-agents/process-${watch.resource}.pid`).split(" ");
   return ({ session }) => session === leader;
 }
 
@@ -93,15 +93,13 @@ export function seenProcess(pid: string): SeenProcess {
     const path = orNothing(() => readlinkSync(`/proc/${pid}/fd/${fd}`), "");
     if (!path.startsWith("/") || path.endsWith(" (deleted)")) return [];
     // The last octal digit of the flags has the mode: 1 and 2 allow writing.
-    const mount = /^flags:\s+\d*[12]\nmnt_id:\s+(\d+)/m.exec(textOf(`/proc/${pid}/fdinfo/${fd}`));
+    const mount = /^flags:\s+\d*[12]\nmnt_id:\s+(\d+)/m.exec(
+      textOrEmpty(`/proc/${pid}/fdinfo/${fd}`),
+    );
     const isEmpty = (): boolean => orNothing(() => statSync(`/proc/${pid}/fd/${fd}`).size, 0) === 0;
     return mount === null ? [] : { path, mount: mount[1]!, isEmpty };
   });
-  return { written, mounts: parseMounts(textOf(`/proc/${pid}/mountinfo`)) };
-}
-
-function textOf(path: string): string {
-  return orNothing(() => readFileSync(path, "utf8"), "");
+  return { written, mounts: parseMounts(textOrEmpty(`/proc/${pid}/mountinfo`)) };
 }
 
 /** A process can end, or close a file, at any moment. */

@@ -5,8 +5,9 @@
  */
 import { dlopen, FFIType } from "bun:ffi";
 import { createHash } from "node:crypto";
-import { readFileSync, realpathSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { textOrEmpty } from "../../host/os/mod.ts";
 
 /** Holds the node's folder. */
 export const NODE_VARIABLE = "MUSTER_SANDBOX_NODE";
@@ -43,19 +44,15 @@ export function markedAs(roots: string[]): (pid: number) => boolean | null {
   const numbers = folders.map((folder) => String(numberOf(folder)));
   return (pid) => {
     // The variable first: a node that a fence agent boots begins with that agent's number.
-    const named = read(pid, "environ")
+    const named = textOrEmpty(`/proc/${pid}/environ`)
       .split("\0")
       .find((each) => each.startsWith(`${NODE_VARIABLE}=`));
     if (named !== undefined)
       return folders.includes(withoutLinks(named.slice(NODE_VARIABLE.length + 1)));
-    return numbers.includes(/^Max file locks +(\d+)/m.exec(read(pid, "limits"))?.[1] ?? "") || null;
+    return (
+      numbers.includes(
+        /^Max file locks +(\d+)/m.exec(textOrEmpty(`/proc/${pid}/limits`))?.[1] ?? "",
+      ) || null
+    );
   };
-}
-
-function read(pid: number, file: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/${file}`, "utf8");
-  } catch {
-    return ""; // it has ended meanwhile, or is not ours to read
-  }
 }

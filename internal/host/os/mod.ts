@@ -4,6 +4,7 @@ export { namedCaller } from "./caller.ts";
 export { clock, now, within } from "./clock.ts";
 export { readDefaults } from "./defaults-file.ts";
 export { errnoOf, errnoText } from "./errno-text.ts";
+export { textOrEmpty } from "./file-text.ts";
 export { adoptZone, localZone } from "./libc-zone.ts";
 export { lowerSession, NICE } from "./low-priority.ts";
 export { givenMachineName } from "./machine-name.ts";
