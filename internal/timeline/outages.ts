@@ -38,6 +38,8 @@ interface Episode {
   cause: Cause;
   gaps: Gap[];
   endMs: number;
+  /** When its cause last occurred. */
+  lastMs: number;
 }
 
 /** The same fault again within this time belongs to the same outage. */
@@ -74,7 +76,7 @@ export function faultOutages(facts: Facts, sinceMs: number): { cause: Cause; out
     ({ fromMs, ending }) =>
       (ending.how === "power-cut" ? ending.cut.knownMs : fromMs) >= sinceMs - NOTICE_MS,
   );
-  return episodesOf(facts, gaps.slice(-MOST_GAPS), sinceMs)
+  return episodesOf(facts, gaps.slice(-MOST_GAPS), sinceMs, isNewIncident)
     .flatMap((episode) => (episode.cause.isFault ? episode : prolonged(episode, facts)))
     .filter(({ cause }) => cause.isFault && isSince(cause, sinceMs))
     .slice(-MOST_OUTAGES)
@@ -128,7 +130,12 @@ function isSince({ knownMs, atMs }: Cause, sinceMs: number): boolean {
 }
 
 /** A fault from `sinceMs` on never continues an earlier one, which the reader is not shown. */
-function episodesOf(facts: Facts, gaps: Gap[] = gapsOf(facts), sinceMs = 0): Episode[] {
+function episodesOf(
+  facts: Facts,
+  gaps: Gap[] = gapsOf(facts),
+  sinceMs = 0,
+  isApart?: typeof isNewIncident,
+): Episode[] {
   const causes = new Causes(facts);
   const episodes: Episode[] = [];
   const latest = new Map<string, Episode>();
@@ -138,15 +145,22 @@ function episodesOf(facts: Facts, gaps: Gap[] = gapsOf(facts), sinceMs = 0): Epi
     const endMs = gap.toMs ?? endOfDeleted(gap, facts) ?? Infinity;
     const key = `${isSince(cause, sinceMs)} ${cause.isGuess} ${messageKey(cause.message)}`;
     const same = latest.get(key);
-    if (same !== undefined && continues(same, cause)) {
+    if (same !== undefined && continues(same, cause) && !isApart?.(same, cause)) {
+      same.lastMs = Math.max(same.lastMs, cause.atMs);
       same.gaps.push(gap);
       same.endMs = Math.max(same.endMs, endMs);
     } else {
-      episodes.push({ cause, gaps: [gap], endMs });
+      episodes.push({ cause, gaps: [gap], endMs, lastMs: cause.atMs });
       latest.set(key, episodes.at(-1)!);
     }
   }
   return episodes;
+}
+
+/** A node's next loss, and a failure long after the last one, are incidents that must list their own outages. */
+function isNewIncident({ cause, lastMs }: Episode, { atMs, loss, failure }: Cause): boolean {
+  if (loss !== undefined) return atMs !== cause.atMs;
+  return failure !== undefined && atMs - lastMs >= RELAPSE_MS;
 }
 
 function continues({ cause, gaps }: Episode, next: Cause): boolean {

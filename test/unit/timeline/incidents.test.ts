@@ -116,6 +116,16 @@ test("a crash soon after a repaired failure is not put down to that failure", ()
   ]);
 });
 
+test("an outage soon after the end of an earlier one is listed with its own incident", () => {
+  const failure = (s: number) => operation(s, "web_monitor_10000", "node3", "failed: Not running");
+  const start = (s: number) => operation(s, "web_start_0", "node3");
+  const outages = (...said: Said[]) => told([started, ...said]).map((texts) => texts.at(-1));
+  const both = ["web was down for 1m10s (on node3)", "web was down for 5.0 s (on node3)"];
+  expect(outages(failure(100), start(170), failure(200), start(205))).toEqual(both);
+  const again = crash.map(([s, text]) => [s + 100, text] as Said);
+  expect(outages(...crash, start(170), ...again, start(205))).toEqual(both);
+});
+
 test("a failure that repeats one which was told already has its own outage", () => {
   const failing = (s: number) => [
     operation(s, "web_monitor_10000", "node3", "failed: Not running"),
