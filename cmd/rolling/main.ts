@@ -137,7 +137,7 @@ async function carryOut(verb: "status" | "resume" | "cancel"): Promise<number> {
     const next = cancelled(run);
     await replace(run, next);
     if (isActive(next))
-      print([`The run is cancelled. It finishes ${run.pending[0]}, and takes no further node.`]);
+      print([`The run ends after the turn of ${run.pending[0]}, which has begun.`]);
     await follow(run);
     return 0;
   }

@@ -18,23 +18,20 @@ export function progressLine({ done, pending, step, script, action }: Run): stri
 export function summaryLines(run: Run | null, facts: Facts): string[] {
   if (run === null) return ["The cluster has no record of a rolling restart."];
   if (isActive(run)) return [progressLine(run)];
-  const {
-    action,
-    started,
-    state,
-    done,
-    reason,
-    pending: [node = "", ...untouched],
-  } = run;
+  const { action, started, state, done, reason, pending } = run;
+  const [node = ""] = pending;
   const title = `The rolling ${action} of ${started}`;
   if (state === "finished") return [`${title} has finished: ${done.join(", ")}.`];
   const standby = isInStandby(facts, node)
     ? ` and in standby, which '${shell`pcs node unstandby ${node}`}' ends`
     : "";
+  const now = `${isUp(facts, node) ? "online" : "not online"}${standby}`;
+  // A failure also leaves the step at `check`, but with a reason.
+  const isBetweenTurns = run.step === "check" && reason === "" && now === "online";
   const left = [
     `  finished:    ${done.join(", ") || "none"}`,
-    `  unfinished:  ${node}, now ${isUp(facts, node) ? "online" : "not online"}${standby}`,
-    `  not touched: ${untouched.join(", ") || "none"}`,
+    ...(isBetweenTurns ? [] : [`  unfinished:  ${node}, now ${now}`]),
+    `  not touched: ${pending.slice(isBetweenTurns ? 0 : 1).join(", ") || "none"}`,
   ];
   if (run.step === "script")
     left.push(

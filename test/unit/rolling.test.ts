@@ -246,6 +246,14 @@ test("a run that was cancelled twice says that its script may still be running",
   expect(summaryLines(run, snapshot(replicated()).facts).join()).toContain("may still be running");
 });
 
+test("a run that was cancelled between two turns calls no node unfinished", () => {
+  const run: Run = { ...RUN, state: "cancelled", done: ["node1"], pending: ["node2", "node3"] };
+  const left = (more: Partial<Run>) =>
+    summaryLines({ ...run, step: "check", ...more }, snapshot(replicated()).facts).slice(1);
+  expect(left({})).toEqual(["  finished:    node1", "  not touched: node2, node3"]);
+  expect(left({ reason: "why" })).toContain("  unfinished:  node2, now online");
+});
+
 test("the history leaves out the progress of a run", () => {
   const before = replicated();
   const after = before.clone();
