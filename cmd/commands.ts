@@ -1,6 +1,9 @@
 import type { Command, Declaration } from "../internal/command-support/program/mod.ts";
 
-function daily(name: keyof typeof import("./daily/main.ts"), summary: string): Command {
+function daily(
+  name: Exclude<keyof typeof import("./daily/main.ts"), "moveOrder">,
+  summary: string,
+): Command {
   const load: Command["load"] = async () => ({ main: (await import("./daily/main.ts"))[name] });
   return { summary, load, subcommand: true };
 }

@@ -151,16 +151,17 @@ export function carryOut(
     else if (hasFailed && !isGivenUp) complain();
     const { services, sentences } = judge(before.facts, now.facts, goal);
     addToResult({ services, settled: isSettled });
+    const givenUp = goal.givenUp?.(isSettled ? now.facts : null);
     if (isSettled && !isGivenUp) {
       // The failed operation may be another service's, and the state alone then hides that the command has failed.
       const isHidden = hasFailed && failures !== "" && sentences.every(([, isMet]) => isMet);
       if (isHidden) complain();
-      if (hasFailed && goal.done !== undefined) sentences.push([goal.givenUp ?? "", false]);
+      if (hasFailed && goal.done !== undefined) sentences.push([givenUp ?? "", false]);
       return Math.max(end(sentences), Number(hasFailed));
     }
     const last = [
       isInterrupted() ? "Interrupted." : "The time is up.",
-      (hasFailed && goal.givenUp) || "The change stays in effect.",
+      (hasFailed && givenUp) || "The change stays in effect.",
       isSettled ? [] : "The cluster is still at work; 'muster status --wait' shows the outcome.",
     ];
     return end([...(isSettled ? sentences : []), [last.flat().join(" "), false]]);

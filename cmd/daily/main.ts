@@ -115,35 +115,41 @@ database it moves the promoted role. It runs 'pcs resource move', which refuses 
     "muster move web node2": "move a service",
     "muster move db --dry-run": "see a switchover first",
   },
-  ({ facts }, given) => {
-    const [name, node] = given._ as [string, string | undefined];
-    const { promotable, parents } = requireService(facts, name)[0]!;
-    requireActive(facts, name);
-    const state = node === undefined ? "online" : requireNode(facts, node).state;
-    if (state !== "online")
-      throw new UsageError(
-        `not started: ${node} is ${["standby", "maintenance"].includes(state) ? "in " : ""}${state}, so it cannot take ${name}`,
-      );
-    const placeOf = (service: ServiceState): string[] =>
-      promotable ? service.promoted : service.nodes;
-    const from = `${placeOf(stateOf(facts, name))}`;
-    const hasMoved = (now: ServiceState): boolean =>
-      node === undefined ? `${placeOf(now)}` !== from : placeOf(now).includes(node);
-    const target = promotable ? [parents[0]!, ...given._.slice(1), "--promoted"] : given._;
-    return {
-      words: from === node ? [] : ["resource", "move", ...target, ownWait(given)],
-      services: [name],
-      isMet: (now) => now.state === "running" && hasMoved(now),
-      about: (now) => {
-        const service = stateOf(now, name);
-        return service.state === "running" && !hasMoved(service)
-          ? [["The move has FAILED.", false]]
-          : [];
-      },
-      givenUp: "The move has been given up, and has left no constraint.",
-    };
-  },
+  moveOrder,
 );
+
+export function moveOrder({ facts }: Snapshot, given: Given<typeof OPTIONS>): Order {
+  const [name, node] = given._ as [string, string | undefined];
+  const { promotable, parents } = requireService(facts, name)[0]!;
+  requireActive(facts, name);
+  const state = node === undefined ? "online" : requireNode(facts, node).state;
+  if (state !== "online")
+    throw new UsageError(
+      `not started: ${node} is ${["standby", "maintenance"].includes(state) ? "in " : ""}${state}, so it cannot take ${name}`,
+    );
+  const placeOf = (service: ServiceState): string[] =>
+    promotable ? service.promoted : service.nodes;
+  const from = `${placeOf(stateOf(facts, name))}`;
+  const hasMoved = (now: ServiceState): boolean =>
+    node === undefined ? `${placeOf(now)}` !== from : placeOf(now).includes(node);
+  const target = promotable ? [parents[0]!, ...given._.slice(1), "--promoted"] : given._;
+  return {
+    words: from === node ? [] : ["resource", "move", ...target, ownWait(given)],
+    services: [name],
+    isMet: (now) => now.state === "running" && hasMoved(now),
+    about: (now) => {
+      const service = stateOf(now, name);
+      return service.state === "running" && !hasMoved(service)
+        ? [["The move has FAILED.", false]]
+        : [];
+    },
+    // The cluster goes on with what it has begun, and stickiness then keeps the service there.
+    givenUp: (rest) =>
+      rest && hasMoved(stateOf(rest, name))
+        ? "The move was made all the same, and has left no constraint."
+        : `The move has been given up, and has left no constraint${rest ? "" : `, but ${name} may still end up on another node`}.`,
+  };
+}
 
 export const restart = daily(
   {
@@ -162,7 +168,7 @@ instance. It runs 'pcs resource restart', and then watches the service for 15 se
       services: [name],
       isMet: ({ state }) => state === "running",
       watched: [name],
-      givenUp: `The restart has been given up, so ${name} may not have been restarted.`,
+      givenUp: () => `The restart has been given up, so ${name} may not have been restarted.`,
     };
   },
 );

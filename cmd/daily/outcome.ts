@@ -22,8 +22,8 @@ export interface Goal {
   about?(facts: Facts): [sentence: string, isMet: boolean][];
   /** What to say as soon as the change is made. */
   done?: string;
-  /** What remains if the command has to end before that. */
-  givenUp?: string;
+  /** What remains if the command has to end before that. `rest` is null while the cluster is at work. */
+  givenUp?(rest: Facts | null): string;
 }
 
 interface Seen {

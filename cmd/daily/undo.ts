@@ -172,7 +172,7 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
   return carryOut(job, given, now, {
     services: [],
     done: `Change ${number} is taken back.`,
-    givenUp: `Change ${number} has not been taken back.`,
+    givenUp: () => `Change ${number} has not been taken back.`,
   });
 }
 
