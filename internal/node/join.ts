@@ -11,8 +11,8 @@ import { type Element, printXml } from "../xml/mod.ts";
 
 /**
  * What a node that joins writes about itself: that it is a member, and its history unless the CIB
- * has exactly that. `joinedAt` is in seconds since 1970; `first`: this engine was no member before,
- * so that what an earlier one said of itself for the time of its life is void; `quorumSeen`: it has
+ * has exactly that. `joinedAt` is in seconds since 1970; `first`: this CIB has not had this engine as a member,
+ * so the transient attributes there are an earlier engine's, and void; `quorumSeen`: it has
  * been in a partition with quorum.
  */
 export function joinChanges(
@@ -52,6 +52,12 @@ export function joinChanges(
     });
   }
   return changes;
+}
+
+/** Whether a CIB still has an earlier engine of this node as a member, as after a reboot that nobody has recorded. */
+export function recordsEarlierEngine(cib: Element, uuid: string, joinedAt: number): boolean {
+  const recordedAt = Number(findNodeState(cib, uuid)?.get("crmd"));
+  return recordedAt > 0 && recordedAt !== joinedAt;
 }
 
 /** Names what runs on a node without history, where the configuration may keep it from being probed. */

@@ -15,7 +15,12 @@ import type { RingEvent, RingQuorum } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { LostMember } from "./group/group.ts";
 import { activeInstances, lostServices, otherInstances } from "./group/shared-events.ts";
-import { joinChanges, recordActiveResources, recordedWithoutQuorum } from "./join.ts";
+import {
+  joinChanges,
+  recordActiveResources,
+  recordedWithoutQuorum,
+  recordsEarlierEngine,
+} from "./join.ts";
 import type { Parts } from "./parts.ts";
 import { leavesStartState, START_STATE, startStateChanges } from "./start-state.ts";
 
@@ -351,13 +356,16 @@ export class Membership {
     const properties = propertiesOf(this.#parts);
     if (properties.get("shutdown-lock")) keepLocks(history, cib);
     const probes = properties.get("enable-startup-probes");
+    // An engine that was alone at first has removed the old attributes only from its own copy.
+    const isOutdated = !first && recordsEarlierEngine(cib, self.uuid, this.#joinedAt);
     const changes = [
-      ...joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen),
+      ...joinChanges(cib, self, this.#joinedAt, history, first || isOutdated, this.#quorumSeen),
       ...recordActiveResources(cib, self, executor.local.activeResources, probes),
       ...(restoring ? [] : remotes.missedHistory(cib)),
     ];
     this.#takeStartState(self);
     this.#parts.changes.own("join", changes, null, null);
+    if (isOutdated) attributes.request({ task: "refresh" });
     attributes.set("#feature-set", CRM_FEATURE_SET);
     const disks = options.watchdog?.watcher?.disks ?? 0;
     if (disks > 0) attributes.set(SBD_DISK_COUNT, String(disks));

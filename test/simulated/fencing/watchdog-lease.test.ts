@@ -2,6 +2,7 @@
 
 import { expect, setDefaultTimeout, test } from "bun:test";
 import { resetCause } from "../../../internal/forecast/mod.ts";
+import { recordedAttribute } from "../../../internal/node/adapters/attributes.ts";
 import { unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { type SiteOptions, WatchdogSite } from "./watchdog-site.ts";
 
@@ -601,4 +602,17 @@ test("nodes that boot at the same moment know each other's proofs", () => {
   site.repair();
   site.strike("power-off node2");
   expect(secondsUntil(site, isServing(site))).toBeWithin(22, 25);
+});
+
+test("a DC that reboots before it is missed loses its transient attributes", () => {
+  const site = siteOf();
+  const { cluster } = site;
+  const dc = cluster.machine(cluster.machine("node1").node!.dcName!);
+  cluster.call(dc.name, "attributeUpdate", { name: "master-db", value: "10", node: dc.name });
+  cluster.run(1_000);
+  const recorded = (name: string) => recordedAttribute(dc.node!.cib, String(dc.nodeId), name);
+  expect(recorded("master-db")).toBe("10");
+  site.strike(`power-off ${dc.name}`, 3_000);
+  cluster.run(30_000);
+  expect([recorded("master-db"), recorded("#feature-set")]).toEqual([null, expect.any(String)]);
 });
