@@ -175,6 +175,23 @@ describe("the wait is explained", () => {
     expect(explainResource(decided, "web", null)[0]!.remarks).toContain(`It has to wait: ${why}.`);
     expect(explainResource(decided, "late", null)[0]!.remarks.join()).not.toContain("end first");
   });
+
+  test("also after a node has joined during a stop", () => {
+    const { cluster } = site({ resources: WEB + LATE + service("between"), constraints: ties });
+    setMeta(cluster, "late", { "target-role": "Started" });
+    cluster.machine("node2").powerOff();
+    settle(cluster);
+    SLOW.stop(cluster);
+    cluster.powerOn();
+    cluster.run(5_000);
+    cluster.world.kill("node3", "web");
+    cluster.run(10_000);
+    const { node, clockMs: nowMs } = cluster.machine("node1");
+    const decided = schedule(node!.cib, { nowMs, explain: true }).working;
+    expect(explainResource(decided, "web", null)[0]!.remarks.join()).toContain(
+      "the stop of late on node1 has to end first",
+    );
+  });
 });
 
 describe("a tie makes the recovery wait", () => {
