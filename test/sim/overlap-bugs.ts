@@ -10,7 +10,7 @@ export const OVERLAP_BUGS: readonly Bug[] = [
     file: "scheduler/ties.ts",
     from: "const top = resource.top(true);",
     to: "const top = resource;",
-    test: [TESTS, "wait group"],
+    test: ["unit/scheduler/ties", "group"],
   },
   {
     name: "colocation-does-not-tie",

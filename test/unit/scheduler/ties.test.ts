@@ -3,12 +3,16 @@ import { schedule, Ties } from "../../../internal/scheduler/mod.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { cibOf, pairs, type Setting, service } from "../../simulated/clusters.ts";
 
-/** The sets with several members. */
-function setsOf(setting: Setting): string[] {
+function tiesOf(setting: Setting) {
   const cib = parseXml(cibOf(setting));
   if (!cib.ok) throw new Error(cib.error.message);
   const { working } = schedule(cib.value, { nowMs: 0, rules: "muster" });
-  const ties = new Ties(working);
+  return { ties: new Ties(working), working };
+}
+
+/** The sets with several members. */
+function setsOf(setting: Setting): string[] {
+  const { ties, working } = tiesOf(setting);
   return [...new Set(working.resources.map((each) => ties.setOf(each)))]
     .filter((set) => set.length > 1)
     .map((set) =>
@@ -25,6 +29,13 @@ function set(id: string, ids: string[], more = ""): string {
   const members = ids.map((each) => `<resource_ref id="${each}"/>`).join("");
   return `<resource_set id="${id}" ${more}>${members}</resource_set>`;
 }
+
+test("the members of a group are in one set, also if they are neither ordered nor colocated", () => {
+  const loose = pairs("meta_attributes", "m", { ordered: "false", collocated: "false" });
+  const { ties, working } = tiesOf({ resources: `<group id="g">${loose}${ABC}</group>` });
+  const [a, b] = working.resourcesById.get("g")!.children;
+  expect(ties.setOf(a!)).toBe(ties.setOf(b!));
+});
 
 test("a guest is tied to its machine", () => {
   const machine = service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }));
