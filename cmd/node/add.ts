@@ -21,7 +21,6 @@ import {
   type Survey,
   surveyNewcomers,
 } from "../../internal/command-support/setup/mod.ts";
-import { defaultTimers } from "../../internal/corosync-conf/mod.ts";
 import {
   devicesOf,
   fencesItself,
@@ -170,7 +169,10 @@ function* clusterProblems(
     ];
 }
 
-function setupSteps({ conf }: Members, { nodes: [node], fencing, watchdog }: Wishes): Step[] {
+function setupSteps(
+  { conf, timersFor }: Members,
+  { nodes: [node], fencing, watchdog }: Wishes,
+): Step[] {
   const { name, addresses } = node!;
   const links = addresses.map((address) => `addr=${address}`);
   const disks = fencing.kind === "disks" ? fencing.disks.map((disk) => `device=${disk}`) : [];
@@ -179,7 +181,7 @@ function setupSteps({ conf }: Members, { nodes: [node], fencing, watchdog }: Wis
       ? [`watchdog=${watchdog ?? DEFAULT_WATCHDOG}`, ...disks, "--no-watchdog-validation"]
       : [];
   // A larger ring takes longer to form, and the arbitrator has to hear of both sides.
-  const syncMs = neededSyncMs(defaultTimers(conf.nodes.length + 1).consensus);
+  const syncMs = neededSyncMs(timersFor(conf.nodes.length + 1).consensus);
   const isTooShort =
     fencing.kind === "watchdog" && (conf.quorum.device?.syncTimeoutMs ?? Infinity) < syncMs;
   return [

@@ -3,7 +3,11 @@ import { lookup } from "node:dns/promises";
 import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
 import { UsageError } from "../../internal/command-support/program/mod.ts";
 import { runningCluster } from "../../internal/command-support/setup/mod.ts";
-import type { CorosyncConfig } from "../../internal/corosync-conf/mod.ts";
+import {
+  type CorosyncConfig,
+  type TotemTimers,
+  timersIn,
+} from "../../internal/corosync-conf/mod.ts";
 import { Paths, readDefaults } from "../../internal/host/os/mod.ts";
 import { type Fencing, survivalNote, type Wishes } from "../../internal/init/mod.ts";
 import { splitDevices } from "../../internal/sbd/mod.ts";
@@ -14,6 +18,8 @@ type Machine = Wishes["nodes"][number];
 export interface Members {
   now: Snapshot;
   conf: CorosyncConfig;
+  /** The ring's timers for another number of nodes. */
+  timersFor(nodes: number): TotemTimers;
   self: Machine;
   /** With `devices`, the list has only their agents. */
   fencing: Fencing;
@@ -23,10 +29,11 @@ export interface Members {
 
 export async function readMembers(): Promise<Members> {
   const now = await runningCluster();
-  const conf = settingsOf(ownConf());
+  const file = ownConf();
+  const conf = settingsOf(file);
   const name = now.facts.seenFrom;
   const own = conf?.nodes.find((node) => node.name === name);
-  if (!conf || !own)
+  if (!file || !conf || !own)
     throw new UsageError(
       `corosync.conf cannot be read, or does not name ${name}; see 'muster check'`,
     );
@@ -37,6 +44,7 @@ export async function readMembers(): Promise<Members> {
   return {
     now,
     conf,
+    timersFor: (nodes) => timersIn(file, nodes),
     self: { name, addresses },
     fencing: fencingOf(now, splitDevices(sbd["SBD_DEVICE"])),
     watchdog: sbd["SBD_WATCHDOG_DEV"],

@@ -66,10 +66,11 @@ async function removeNode(options: Given<typeof OPTIONS>): Promise<number> {
   if (found.problems.length > 0) return refuse("node remove", found.problems);
   const third = found.wishes.arbitrator;
   const skip = step.kind === "drain" ? [] : ["--skip-offline"];
+  const timers = fencing.kind === "watchdog" ? members.timersFor(staying.length) : null;
   const steps: Step[] = [
     ...(third ? [{ words: ["host", "auth", third.addresses[0]!, "-u", "hacluster"] }] : []),
-    ...(third ? arbitratorSteps(third, staying.length, fencing.kind === "watchdog") : []).map(
-      (each) => (each.on ? each : { words: [...each.words, ...skip] }),
+    ...(third ? arbitratorSteps(third, timers) : []).map((each) =>
+      each.on ? each : { words: [...each.words, ...skip] },
     ),
     { words: ["cluster", "node", "remove", name, ...skip] },
   ];

@@ -15,19 +15,20 @@ export function readTimers(root: ConfSection, nodes: number): Result<TotemTimers
   return complaint === null ? ok(timers) : err(complaint);
 }
 
-/** The timers of a corosync.conf that sets none. */
-export function defaultTimers(nodes: number): TotemTimers {
-  return timersIn(newSection(""), nodes);
+/** The timers of a corosync.conf that sets none, or only `token_coefficient`. */
+export function defaultTimers(nodes: number, coefficientMs?: number): TotemTimers {
+  return timersIn(newSection(""), nodes, coefficientMs);
 }
 
-function timersIn(root: ConfSection, nodes: number): TotemTimers {
+/** The timers that this file would give so many nodes, unchecked. `coefficientMs` counts if the file sets none. */
+export function timersIn(root: ConfSection, nodes: number, coefficientMs = 650): TotemTimers {
   // A value of 0 means "default" for those that must not be 0, as in the original.
   const number = (name: string, fallback: number) => {
     const text = lastValue(root, "totem", name);
     return text === null ? fallback : Number(text);
   };
   const nonZero = (name: string, fallback: number) => number(name, 0) || fallback;
-  const coefficient = number("token_coefficient", 650);
+  const coefficient = number("token_coefficient", coefficientMs);
   const token = nonZero("token", 3000) + (nodes > 2 ? (nodes - 2) * coefficient : 0);
   const retransmits = nonZero("token_retransmits_before_loss_const", 4);
   const tokenRetransmit = nonZero("token_retransmit", Math.trunc(token / (retransmits + 0.2)));

@@ -19,6 +19,7 @@ export {
   stepLine,
   stepsOf,
   UNPROVEN_NOTE,
+  WATCHDOG_COEFFICIENT_MS,
 } from "./steps.ts";
 export { survivalNote } from "./survival.ts";
 export {

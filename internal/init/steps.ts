@@ -1,7 +1,7 @@
 /** The pcs commands that build the cluster. Those from the start onwards can be repeated without harm. */
 
 import { shellWords } from "../base/mod.ts";
-import { defaultTimers } from "../corosync-conf/mod.ts";
+import { defaultTimers, type TotemTimers } from "../corosync-conf/mod.ts";
 import { neededSyncMs } from "../qdevice/mod.ts";
 import { DEFAULT_WATCHDOG } from "../sbd/mod.ts";
 import { isPasswordName, MASK } from "../secrets/mod.ts";
@@ -16,6 +16,11 @@ const START_LIMIT_S = 300;
  * other is off does not wait for it.
  */
 const STATELESS_RING = ["totem", "token=1000", "quorum", "wait_for_all=0"];
+/**
+ * What each node beyond the second adds to the token's timeout. A failover by watchdog takes 5.6 such timeouts, so
+ * Corosync's 650 ms would make twelve nodes wait for a minute. With this value, three nodes still bear a pause of 6 s.
+ */
+export const WATCHDOG_COEFFICIENT_MS = 100;
 
 export interface Step {
   /** What follows `pcs`. */
@@ -70,12 +75,19 @@ function pcs(line: string, ...more: string[]): Step {
   return { words: [...line.split(" "), ...more] };
 }
 
-function setupSteps({ name, nodes, arbitrator, fencing }: Wishes, stage: Stage): Step[] {
+function timersOf({ nodes, fencing }: Wishes): TotemTimers {
+  const byWatchdog = fencing.kind === "watchdog";
+  return defaultTimers(nodes.length, byWatchdog ? WATCHDOG_COEFFICIENT_MS : undefined);
+}
+
+function setupSteps(wishes: Wishes, stage: Stage): Step[] {
+  const { name, nodes, arbitrator, fencing } = wishes;
   const listed = (all: Wishes["nodes"], most?: number): string[] =>
     all.flatMap((each) => [
       each.name,
       ...each.addresses.slice(0, most).map((address) => `addr=${address}`),
     ]);
+  const byWatchdog = fencing.kind === "watchdog";
   // pcs knows the arbitrator by what corosync.conf calls it.
   const host = arbitrator ? [arbitrator.addresses[0] ?? arbitrator.name] : [];
   return [
@@ -85,27 +97,27 @@ function setupSteps({ name, nodes, arbitrator, fencing }: Wishes, stage: Stage):
       name,
       ...listed(nodes),
       ...(fencing.kind === "stateless" ? STATELESS_RING : []),
+      ...(byWatchdog ? ["totem", `token_coefficient=${WATCHDOG_COEFFICIENT_MS}`] : []),
       ...(stage === "prepared" ? ["--force"] : []),
     ),
-    ...(arbitrator ? arbitratorSteps(arbitrator, nodes.length, fencing.kind === "watchdog") : []),
+    ...(arbitrator ? arbitratorSteps(arbitrator, byWatchdog ? timersOf(wishes) : null) : []),
   ];
 }
 
-/** Every wait for a watchdog includes the device's sync_timeout, so that is no longer than needed. */
+/** Every wait for a watchdog includes the device's sync_timeout, so a cluster that fences by watchdog gives its timers, and gets no more than they need. */
 export function arbitratorSteps(
   { name, addresses }: Wishes["nodes"][number],
-  nodes: number,
-  byWatchdog: boolean,
+  timers: TotemTimers | null,
 ): Step[] {
-  const timeout = byWatchdog ? ` sync_timeout=${neededSyncMs(defaultTimers(nodes).consensus)}` : "";
+  const timeout = timers ? ` sync_timeout=${neededSyncMs(timers.consensus)}` : "";
   return [
     { ...pcs("qdevice setup model net --enable --start"), on: name },
     pcs(`quorum device add${timeout} model net algorithm=ffsplit`, `host=${addresses[0] ?? name}`),
   ];
 }
 
-function watchdogSeconds({ nodes }: Wishes): number {
-  return Math.max(SHORTEST_WATCHDOG_S, Math.ceil(defaultTimers(nodes.length).token / 1000) + 1);
+function watchdogSeconds(wishes: Wishes): number {
+  return Math.max(SHORTEST_WATCHDOG_S, Math.ceil(timersOf(wishes).token / 1000) + 1);
 }
 
 function softdogNodes({ nodes }: Wishes, machines: Machines): string[] {

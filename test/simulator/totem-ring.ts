@@ -117,6 +117,9 @@ export class TotemRing implements Ring {
   }
 
   get tokenMs(): number {
+    const { token, token_coefficient: coefficient } = this.files.plan.totem;
+    if (coefficient !== undefined)
+      return Number(token) + Math.max(0, this.#stations.size - 2) * Number(coefficient);
     return tokenMs(this.#stations.size) * (this.#devices === null ? 1 : DEVICE_SLOWDOWN);
   }
 

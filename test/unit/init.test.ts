@@ -90,7 +90,7 @@ test("a watchdog that is in use or does not fire is named, and only its own opti
 
 test("the waits follow from the ring and from the slowest watchdog", () => {
   expect(stepsOf(wishesOf("a b --arbitrator c"), machines(), "blank").map(stepLine).join()).toMatch(
-    /sync_timeout=4600 .*timeout=20,.*watchdog-lease=true/,
+    /token_coefficient=100,.*sync_timeout=4600 .*timeout=20,.*watchdog-lease=true/,
   );
   expect(startOf(wishesOf(THREE), "blank", 20_000).map(stepLine).join()).toContain("timeout=40");
 });

@@ -45,17 +45,19 @@ test.each<[string, string[], boolean]>([
   }
 });
 
-test.each([2, 4])("of %d nodes, one stands still for 6 s, and nothing is disturbed", (nodes) => {
-  const site = siteOf({ nodes });
-  const { trace } = site.cluster.world;
-  const before = trace.length;
-  site.strike("pause node2", 6_000);
-  site.cluster.run(30_000);
-  expect([site.resets, trace.slice(before).filter(({ action }) => action !== "monitor")]).toEqual([
-    [],
-    [],
-  ]);
-});
+test.each([2, 3, 4, 12])(
+  "of %d nodes, one stands still for 6 s, and nothing is disturbed",
+  (nodes) => {
+    const site = siteOf({ nodes });
+    const { trace } = site.cluster.world;
+    const before = trace.length;
+    site.strike("pause node2", 6_000);
+    site.cluster.run(30_000);
+    expect([site.resets, trace.slice(before).filter(({ action }) => action !== "monitor")]).toEqual(
+      [[], []],
+    );
+  },
+);
 
 test("a cluster that has lost nodes from its list still fences in time", () => {
   const site = siteOf({ nodes: 5 });
@@ -76,10 +78,11 @@ test("a cluster that has lost nodes from its list still fences in time", () => {
 });
 
 test.each([
-  [3, "proven", 22, 25],
+  [3, "proven", 19, 22],
+  [12, "proven", 24, 30],
   [2, "proven", 21, 25],
-  [3, "slow", 32, 35],
-  [3, "unproven", 32, 35],
+  [3, "slow", 29, 32],
+  [3, "unproven", 29, 32],
   [2, "unproven", 32, 35],
 ] as const)(
   "%d nodes with %s watchdogs fail over in %d to %d s",
@@ -601,7 +604,7 @@ test("nodes that boot at the same moment know each other's proofs", () => {
   }
   site.repair();
   site.strike("power-off node2");
-  expect(secondsUntil(site, isServing(site))).toBeWithin(22, 25);
+  expect(secondsUntil(site, isServing(site))).toBeWithin(19, 22);
 });
 
 test("a DC that reboots before it is missed loses its transient attributes", () => {

@@ -1,5 +1,6 @@
-/** The cluster that `muster init` builds: the whole ring with its default timers, and SBD without disks. */
+/** The cluster that `muster init` builds: the whole ring with its timers, and SBD without disks. */
 import { defaultTimers } from "../../../internal/corosync-conf/mod.ts";
+import { WATCHDOG_COEFFICIENT_MS } from "../../../internal/init/mod.ts";
 import { neededSyncMs } from "../../../internal/qdevice/mod.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { SeededRandom } from "../random.ts";
@@ -40,8 +41,14 @@ export function drawInitHead(
 export function setUpAsInit(cluster: SimulatedCluster, watchdogs: Watchdogs): void {
   const { machines, ring, watchdogMs } = cluster;
   const { plan } = ring.files;
-  plan.totem = { ...plan.totem, token: defaultTimers(2).token, merge: 1_000 };
-  plan.deviceSyncMs = neededSyncMs(defaultTimers(machines.length).consensus);
+  plan.totem = {
+    ...plan.totem,
+    token: defaultTimers(2).token,
+    token_coefficient: WATCHDOG_COEFFICIENT_MS,
+    merge: 1_000,
+  };
+  const { consensus } = defaultTimers(machines.length, WATCHDOG_COEFFICIENT_MS);
+  plan.deviceSyncMs = neededSyncMs(consensus);
   for (const machine of machines) {
     machine.watchdogFactor = watchdogs === "slow" ? 2 : 1;
     if (watchdogs !== "unproven") machine.watchdogProof = machine.watchdogFactor * watchdogMs!;
