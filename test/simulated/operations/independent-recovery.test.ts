@@ -145,10 +145,10 @@ test("an operation that ends while the scheduler runs is not repeated", () => {
   SLOW.start(cluster);
   cluster.machine("node1").schedulerLagMs = 10_000;
   cluster.run(SLOW_MS - 8_000);
-  cluster.world.kill("node3", "web");
-  cluster.run(30_000);
+  // One change only: a second one, such as a fail count, would have the decision taken again.
+  setMeta(cluster, "web", { "target-role": "Stopped" }, 30_000);
   end();
-  expect(begun).toEqual(["late start on node1", "web stop on node3", "web start on node3"]);
+  expect(begun).toEqual(["late start on node1", "web stop on node3"]);
 });
 
 describe("the wait is explained", () => {

@@ -37,8 +37,9 @@ test("the members of a group are in one set, also if they are neither ordered no
   expect(ties.setOf(a!)).toBe(ties.setOf(b!));
 });
 
-test("a guest is tied to its machine", () => {
-  const machine = service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }));
+test.each(["true", "false"])("a guest is tied to its machine, with is-managed=%s", (managed) => {
+  const meta = pairs("meta_attributes", "m", { "remote-node": "guest", "is-managed": managed });
+  const machine = service("vm", [], meta);
   expect(setsOf({ resources: ABC + machine })).toEqual(["guest vm"]);
 });
 
