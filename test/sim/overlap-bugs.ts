@@ -110,7 +110,6 @@ export const OVERLAP_BUGS: readonly Bug[] = [
     file: "controller/transitions.ts",
     from: " && !live.withheld.resources.has(withoutInstance(resource))",
     to: "",
-    ...BY_SEEDS,
-    says: "no notification of the fencing",
+    test: [TESTS, "power loss during a slow promotion"],
   },
 ];
