@@ -451,6 +451,7 @@ export class DesignatedController {
     }
     if (!transition.aborted && failed === 0 && done < total) this.#onStalled(transition);
     else if (!transition.aborted) this.#stalls = 0;
+    if (this.#unannounced.noteEnded(transition.id, done === total)) this.#wanted = true;
     this.#transitions.remove(ended);
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
   }
@@ -584,7 +585,9 @@ export class DesignatedController {
     // The transition that has asked for the fencing notifies the clones, unless they were withheld from it.
     const asker = this.#actions.transitionFencing(target);
     if (action !== "on")
-      this.#unannounced.noteFenced(target, view.cib, (id) => this.#transitions.covers(asker, id));
+      this.#unannounced.noteFenced(target, view.cib, (id) =>
+        this.#transitions.covers(asker, id) ? asker! : null,
+      );
     this.#actions.onFenced(target, action, reprobes, view);
     this.#roster.endWaitFor(target);
     if (action !== "on") {

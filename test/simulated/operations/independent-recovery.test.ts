@@ -444,6 +444,20 @@ describe.each(["true", "false"])(
       expect(told(begun)).toEqual(BOTH);
     });
 
+    test("after a change has aborted the transition that fences", () => {
+      const { cluster, begun, end } = site({ properties });
+      cluster.world.script("*/db/notify", { takesMs: 15_000 });
+      cluster.machine("node3").powerOff();
+      // The notification has to wait for this stop, which an abort calls off.
+      const ban = on("db-clone", "node2").replace("50", "-INFINITY");
+      edit(cluster, "modify", "constraints", `<constraints>${ban}</constraints>`);
+      cluster.run(10_000);
+      expect(fenced(cluster)).toEqual(["node3"]);
+      setMeta(cluster, "late", { "target-role": "Started" }, 1_000);
+      end();
+      expect(begun).toContainEqual(expect.stringMatching(/notify post stop .*node3.* on node1/));
+    });
+
     test("once after a power loss at rest", () => {
       const { cluster, begun, end } = site({ properties });
       cluster.machine("node3").powerOff();
