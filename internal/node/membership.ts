@@ -357,7 +357,7 @@ export class Membership {
     if (properties.get("shutdown-lock")) keepLocks(history, cib);
     const probes = properties.get("enable-startup-probes");
     // An engine that was alone at first has removed the old attributes only from its own copy.
-    const isOutdated = !first && recordsEarlierEngine(cib, self.uuid, this.#joinedAt);
+    const isOutdated = !first && !restoring && recordsEarlierEngine(cib, self.uuid, this.#joinedAt);
     const changes = [
       ...joinChanges(cib, self, this.#joinedAt, history, first || isOutdated, this.#quorumSeen),
       ...recordActiveResources(cib, self, executor.local.activeResources, probes),
