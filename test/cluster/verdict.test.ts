@@ -55,6 +55,7 @@ test("with independent recovery, a restart does not wait for an unrelated stop",
     await sh(
       cluster,
       `pcs property set independent-recovery=true load-threshold=0%
+      pcs resource create later ocf:shop:app port=4; pcs constraint order first then later
       pcs resource create other ocf:shop:app port=3; crm_resource --wait
       touch $MUSTER_ROOT/../slow-other; pcs resource disable other
       timeout 120 pcs resource restart first

@@ -152,7 +152,10 @@ function isAtRest({ working }: ResourceCall, id: string): boolean {
     .filter(({ xml }) => xml.id === id)
     .flatMap((resource) => ties.setOf(resource))
     .flatMap(primitivesOf)
-    .every(({ pendingTask, actions }) => !pendingTask && actions.every(({ optional }) => optional));
+    .every(
+      ({ pendingTask, actions }) =>
+        !pendingTask && actions.every(({ optional, runnable }) => optional || !runnable),
+    );
 }
 
 /** Sets target-role, also where a member has its own; the function returned puts back what was. */
