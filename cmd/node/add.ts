@@ -141,7 +141,14 @@ function* clusterProblems(
       `Each node of this cluster has ${self.addresses.length} address(es).`,
       `Write ${name}=ADDRESS[,ADDRESS] with one address in each network, in the order of ${self.addresses.join()}.`,
     ];
-  if (conf.nodes.length > 1 && votes && votes.total < votesNeeded(votes.expected + 1))
+  const needsMajority =
+    !conf.quorum.autoTieBreaker && working.properties.get("no-quorum-policy") !== "ignore";
+  if (
+    conf.nodes.length > 1 &&
+    needsMajority &&
+    votes &&
+    votes.total < votesNeeded(votes.expected + 1)
+  )
     yield [
       `The cluster would have no quorum until ${name} has started, and would stop its services.`,
       "First bring back the nodes or the arbitrator that are away, or remove a node that is gone for good.",

@@ -18,7 +18,7 @@ import {
   serves,
 } from "../status/mod.ts";
 import { isInStandby, isUp, type Snapshot, servicesIn } from "./snapshot.ts";
-import { type Site, untilChecked } from "./until.ts";
+import { type Site, until, untilChecked } from "./until.ts";
 
 /**
  * The cluster before a job. It is stored, and release 0.4.0 stored it without the check's findings.
@@ -72,24 +72,33 @@ export function* lostSince(
   if (!now.idle) yield say("work.busy");
 }
 
+/** How long the last judgement waits for what does not fail a job, such as the first copy of a database. */
+const SETTLING_MS = 30_000;
+
 /**
- * The last judgement of a job on one node: null once the cluster is as healthy as before. Otherwise
- * what it lacks, and whether the services that worked before still do.
+ * The last judgement of a job on one node: null once the cluster is as healthy as before, or else what it lacks.
+ * That fails the job if a service that worked is down, or if the status has not recovered within `recoveryMs`.
+ * A finding of the check fails none, since it may be what the job has found out.
  */
 export async function harmSince(
   site: Site,
   before: Snapshot,
-  { withinMs, removed }: { withinMs: number; removed?: string | undefined },
-): Promise<{ why: string; stillServes: boolean } | null> {
+  { recoveryMs, removed }: { recoveryMs?: number | undefined; removed?: string | undefined },
+): Promise<{ why: string; hasFailed: boolean } | null> {
   const lacks = (now: Snapshot): string | null =>
     firstOf(lostSince(healthOf(before), now, undefined, removed));
-  const recovered = await untilChecked(site, lacks, { withinMs });
-  if (recovered.ok) return null;
-  const serving = (seen: Snapshot | null): string[] =>
-    seen?.facts.resources.flatMap(({ id, serving }) => (serving ? id : [])) ?? [];
-  const [earlier, still] = [serving(before), serving(await site.look())];
-  const isKept = (id: string): boolean => still.includes(id) || !earlier.includes(id);
-  return { why: recovered.error, stillServes: servicesIn(before).every(isKept) };
+  if (recoveryMs !== undefined) {
+    const recovered = await until(site, lacks, { withinMs: recoveryMs });
+    if (!recovered.ok) return { why: recovered.error, hasFailed: true };
+  }
+  const judged = await untilChecked(site, lacks, { withinMs: SETTLING_MS, isStrict: true });
+  if (judged.ok) return null;
+  const isServing = ({ facts }: Snapshot, id: string): boolean =>
+    facts.resources.some((each) => each.id === id && each.serving);
+  const served = servicesIn(before).filter((id) => isServing(before, id));
+  const lacksService = (now: Snapshot): string | null =>
+    served.every((id) => isServing(now, id)) ? null : judged.error;
+  return { why: judged.error, hasFailed: !(await until(site, lacksService, { withinMs: 0 })).ok };
 }
 
 /**

@@ -114,32 +114,41 @@ test("a node that does not answer the check leaves the redundancy unknown, and t
 
 test("a job on a node ends with the status and a check, and a removed node may take its instances along", async () => {
   const before = { ...HEALTHY, checked: found({}) };
-  const harm = (now: Snapshot, checked = before.checked, removed?: string) => {
+  let elapsedMs = 0;
+  const harm = (now: Snapshot, checked = before.checked, removed?: string, recoveryMs?: number) => {
     const site = {
-      ...new PaperSite().runner,
+      elapsedMs: () => elapsedMs,
+      pause: async (ms: number) => {
+        elapsedMs += ms;
+      },
       look: async () => now,
       check: async () => ok(checked),
     };
-    return harmSince(site, before, { withinMs: 2_000, removed });
+    return harmSince(site, before, { recoveryMs, removed });
   };
   expect(await harm(HEALTHY)).toBeNull();
   expect(await harm(HEALTHY, found({ report: invalid }))).toEqual({
     why: expect.stringContaining("validation-fails:fs"),
-    stillServes: true,
+    hasFailed: false,
   });
   const banned = after((copy) => {
     for (const node of ["node1", "node2", "node3"]) addConstraint(copy.cib, ban("fs", node));
     copy.settle();
   });
-  expect(await harm(banned)).toEqual({ why: expect.stringContaining("fs"), stillServes: false });
+  expect(await harm(banned)).toEqual({ why: expect.stringContaining("fs"), hasFailed: true });
   const { facts } = HEALTHY;
   const resources = facts.resources.map((each) => ({
     ...each,
     instances: each.instances.filter(({ node }) => !each.cloned || node !== "node3"),
   }));
   const smaller = { ...HEALTHY, facts: { ...facts, resources } };
-  expect(await harm(smaller)).toMatchObject({ stillServes: true });
+  expect(await harm(smaller)).toMatchObject({ hasFailed: false });
   expect(await harm(smaller, before.checked, "node3")).toBeNull();
+  expect(await harm({ ...HEALTHY, idle: false })).toMatchObject({ hasFailed: false });
+  expect(elapsedMs).toBeLessThan(600_000);
+  const drilled = (now: Snapshot, checked = before.checked) => harm(now, checked, undefined, 2_000);
+  expect(await drilled(smaller)).toMatchObject({ hasFailed: true });
+  expect(await drilled(HEALTHY, found({ report: invalid }))).toMatchObject({ hasFailed: false });
 });
 
 test("a new finding of the check counts, unless every upgrade has it or it is acknowledged", () => {

@@ -17,8 +17,6 @@ import { complainAs, confirm, errOut, out, thisRunner, UsageError } from "../pro
 
 /** How long a cluster may still be busy when the work is to begin. */
 const BUSY_MS = 30_000;
-/** How long the idle cluster may then be less healthy than before. */
-const RECOVERY_MS = 30_000;
 
 export interface NodeJob {
   /** The words after `muster`. */
@@ -31,7 +29,7 @@ export interface NodeJob {
   done?: string;
   removed?: string;
   /**
-   * The job fails unless the cluster is as healthy as before within this time. Without it, only a
+   * The job fails unless the status is as good as before within this time. Without it, only a
    * service that is down fails the job: a new node often lacks a program, and fewer nodes survive less.
    */
   recoveryMs?: number;
@@ -69,11 +67,10 @@ export async function runJob(
   const refusal = options.yes ? null : confirm("Go ahead? [y/N] ");
   if (refusal !== null) return refused(refusal);
   const harmDone = async (before: Snapshot): Promise<string | null> => {
-    const withinMs = recoveryMs ?? RECOVERY_MS;
-    const harm = await showingProgress(harmSince(LIVE_SITE, before, { withinMs, removed }));
+    const harm = await showingProgress(harmSince(LIVE_SITE, before, { recoveryMs, removed }));
     if (harm === null) return null;
     const why = `all steps were carried out, but the cluster is not as healthy as before: ${harm.why}`;
-    if (recoveryMs !== undefined || !harm.stillServes) return why;
+    if (harm.hasFailed) return why;
     errOut(`Warning: ${printable(why)}\n`);
     return null;
   };
