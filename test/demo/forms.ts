@@ -1,13 +1,15 @@
 /**
  * Sets a cluster up through the page's forms in Chromium, once by mouse and once by keyboard alone.
- * It adds real addresses, so it runs itself in a network namespace of its own.
+ * It adds real addresses and stands in for systemd, so it runs itself with a network and a /run of its own.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
+import { SYSTEM_BUS } from "../../internal/host/systemd/dbus.ts";
 import { FORMS } from "../../internal/web/mod.ts";
 import { launchChromium } from "../harness/browser.ts";
 import type { Cluster } from "../harness/cluster.ts";
+import { FakeSystemd } from "../harness/fake-systemd.ts";
 import { UNSHARE } from "../harness/network-namespace.ts";
 import { withCluster } from "../harness/sandbox-fixture.ts";
 
@@ -240,6 +242,44 @@ async function readFailure(user: Administrator, cluster: Cluster): Promise<void>
   );
 }
 
+/** No command may block this process while the cluster waits for the stand-in's answer. */
+async function addService(user: Administrator, cluster: Cluster): Promise<void> {
+  cluster.show(
+    "node1",
+    "pcs",
+    "stonith",
+    "create",
+    "power",
+    "fence_sandbox",
+    "pcmk_host_list=node1,node2",
+  );
+  using opened = new DisposableStack();
+  const systemd = opened.adopt(new FakeSystemd(SYSTEM_BUS), (each) => each.stop());
+  const [data, ip] = ["Where do its data live?", "192.0.2.81"];
+  await user.go("Configuration");
+  await user.go("Add a service");
+  await user.fill({
+    "systemd unit": "missing",
+    "Floating addresses": ip,
+    [data]: "On an NFS server",
+  });
+  await user.go("Dry run");
+  await user.sees("data=nfs needs more words");
+  // The refused form has kept the other fields.
+  await user.fill({ [data]: "It has no data" });
+  await user.go("Dry run");
+  await user.sees("This node has no systemd unit 'missing'");
+  await user.fill({ "systemd unit": "wiki" });
+  await user.go("Dry run");
+  await user.sees("agent: systemd:wiki");
+  assert.ok(!cluster.configuration("node1").includes("wiki"));
+  await user.agree(`muster example service unit=wiki address=${ip} data=none`);
+  await user.go("Overview");
+  await user.page.locator(".ok[data-moves=wiki-address]").waitFor();
+  assert.equal(systemd.state, "active");
+  assert.ok(cluster.exec("node1", "ip", "address").output.includes(`${ip}/24`));
+}
+
 const MARKUP = `"'></textarea><img/src=x><b>bold</b>`;
 
 /** Fills each text field of each form with markup. pcs refuses most; either way the page prints it. */
@@ -268,6 +308,7 @@ async function typeMarkup(page: Page): Promise<void> {
 const WALKS: Record<string, (page: Page, cluster: Cluster) => Promise<void>> = {
   keyboard: (page, cluster) => setUp(new Administrator(page, keyboard(page)), cluster),
   mouse: (page, cluster) => setUp(new Administrator(page, mouse(page)), cluster),
+  service: (page, cluster) => addService(new Administrator(page, mouse(page)), cluster),
   async more(page, cluster) {
     for (const command of [
       "stonith create power fence_sandbox pcmk_host_list=node1,node2",
@@ -297,7 +338,8 @@ function walk(name: string): Promise<void> {
   });
 }
 
-const NETWORK = `ip link set lo up && ip link add d0 type veth peer name d1 && ip link set d0 up &&
+const SURROUNDINGS = `mount -t tmpfs run /run && mkdir /run/dbus &&
+  ip link set lo up && ip link add d0 type veth peer name d1 && ip link set d0 up &&
   ip link set d1 up && ip address add 192.0.2.1/24 dev d0`;
 
 const [first, ...names] = process.argv.slice(2);
@@ -305,9 +347,12 @@ if (first === "--in-namespace") {
   for (const name of names.length > 0 ? names : Object.keys(WALKS)) await walk(name);
 } else {
   const self = [process.execPath, import.meta.path, "--in-namespace", ...process.argv.slice(2)];
-  const child = Bun.spawn([...UNSHARE, "sh", "-c", `${NETWORK} && exec "$@"`, "sh", ...self], {
-    env: { ...process.env, PATH: `${process.env["PATH"]}:/usr/sbin:/sbin` },
-    stdio: ["ignore", "inherit", "inherit"],
-  });
+  const child = Bun.spawn(
+    [...UNSHARE, "--mount", "sh", "-c", `${SURROUNDINGS} && exec "$@"`, "sh", ...self],
+    {
+      env: { ...process.env, PATH: `${process.env["PATH"]}:/usr/sbin:/sbin` },
+      stdio: ["ignore", "inherit", "inherit"],
+    },
+  );
   process.exitCode = await child.exited;
 }

@@ -1,4 +1,4 @@
-/** A systemd with one unit, behind a bus that can be made to misbehave. */
+/** A systemd with one unit, behind a bus that can be made to misbehave. It has no file for the name `missing`. */
 import type { Socket } from "bun";
 import { type DbusMessage, decodeMessage, Reader } from "../../internal/host/systemd/dbus-wire.ts";
 
@@ -73,6 +73,8 @@ export class FakeSystemd {
   #answer({ member, path, body }: DbusMessage): Buffer | Trouble {
     const reader = new Reader(body);
     if (member === "LoadUnit") return string(`/unit/${reader.string()}`);
+    if (member === "ListUnitsByNames")
+      return listOfOne(body.includes("missing") ? "not-found" : "loaded", this.state);
     if (member === "StopUnit") this.stopped.push(reader.string());
     if (member === "StartUnit" || member === "StopUnit") {
       this.#jobWaits =
@@ -117,15 +119,28 @@ function job(id: number): Buffer {
   return Buffer.concat([Buffer.from("\x04(uo)\0\0\0"), numbers(id), string("/")]);
 }
 
+/** A list of one unit, of which only the load state and the active state are filled in. */
+function listOfOne(load: string, state: string): Buffer {
+  const fields = ["", "", load, state, "", "", "/", 0, "", "/"].map((each) =>
+    typeof each === "number" ? numbers(each) : string(each),
+  );
+  const unit = aligned(fields);
+  return Buffer.concat([numbers(unit.length, 0), unit]);
+}
+
 function text(value: string): Buffer {
   return Buffer.concat([Buffer.from("\x01s\0\0"), string(value)]);
 }
 
 function strings(texts: string[]): Buffer {
-  let items = Buffer.alloc(0);
-  for (const text of texts)
-    items = Buffer.concat([items, Buffer.alloc(-items.length & 3), string(text)]);
+  const items = aligned(texts.map(string));
   return Buffer.concat([Buffer.from("\x02as\0"), numbers(items.length), items]);
+}
+
+function aligned(fields: Buffer[]): Buffer {
+  let all = Buffer.alloc(0);
+  for (const field of fields) all = Buffer.concat([all, Buffer.alloc(-all.length & 3), field]);
+  return all;
 }
 
 function numbers(...values: number[]): Buffer {

@@ -1,6 +1,6 @@
 /** Adds a whole service, by the file that `muster example service` prints for the same words. */
 import { type Result, shell } from "../../base/mod.ts";
-import { Applied, ApplyRequest, Problem } from "../../status/mod.ts";
+import { Applied, ApplyRequest, orProblem, Problem } from "../../status/mod.ts";
 import { DoneView, FileDryRunView } from "../../web/mod.ts";
 import { query } from "../requests/query.ts";
 import type { WebRequest } from "../requests/request.ts";
@@ -17,6 +17,7 @@ export async function servicePage(
   version: string,
 ): Promise<Response> {
   const { text, warnings } = await fileFor(request, words);
+  await requireUnit(request, words.get("unit")!);
   const command = shell`muster example service ${[...words].map((pair) => pair.join("="))}`;
   const [dryRun, sinceMs] = [version === "", request.nowMs()];
   if (!dryRun) request.log.write("info", `${request.who.user} adds a service`);
@@ -59,6 +60,15 @@ async function fileFor(
   if (taken.length === 0) return example;
   const next = "Edit that service, or delete it first.";
   throw new Problem(409, "request", `The cluster already has ${taken.join(", ")}`, next);
+}
+
+/** The plan would refuse it too, but in terms of a file's lines, which the administrator has not seen. */
+async function requireUnit(request: WebRequest, unit: string): Promise<void> {
+  const answer = await orProblem(() => query(request, "agent", `systemd:${unit}`));
+  if (!(answer instanceof Problem)) return;
+  if (answer.body.status !== 404) throw answer;
+  const next = "Correct the name, or install the unit on every node.";
+  throw new Problem(422, "request", `This node has no systemd unit '${unit}'`, next);
 }
 
 function required<T>(result: Result<T>): T {

@@ -82,6 +82,10 @@ beforeEach(() => {
   };
   world.run = async ([, , question = ""], stdin) => {
     if (question === "pcs") commands.push(JSON.parse(stdin));
+    if (stdin === '"systemd:wikki"') {
+      const problem = { status: 404, layer: "request", cause: "No such agent", next: "" };
+      return { code: 1, stdout: JSON.stringify(problem), stderr: "" };
+    }
     const answer =
       question === "pcs"
         ? { output: "", messages: "", prediction }
@@ -140,6 +144,9 @@ test("a service is added by the example's file, as its dry run has shown it", as
   expect((await visit("/ui/forms/service/dry-run", { ...whole, unit: "odd" })).html).toContain(
     "already has odd",
   );
+  const mistyped = await visit("/ui/forms/service/dry-run", { ...whole, unit: "wikki" });
+  expect([mistyped.status, applied.length]).toEqual([422, 2]);
+  expect(mistyped.html).toMatch(/has no systemd unit .*wikki.*Correct the name/s);
 });
 
 const VIEWS = [
