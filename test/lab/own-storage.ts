@@ -3,9 +3,9 @@
  * Usage: LAB_DEB=PACKAGE.deb KERNEL_DEB=linux-image-VERSION-amd64.deb bun test/lab/own-storage.ts [nfs] [drbd]
  */
 import { choose, ensure } from "./checks.ts";
-import { LIMIT_S, LOG, type Machine, waitFor } from "./emulated/machines.ts";
+import { LIMIT_S, type Machine, waitFor } from "./emulated/machines.ts";
 import { INSTALLATION, prepareMirror, slower } from "./file-server/guide.ts";
-import { makeSite, type Site, startCluster } from "./file-server/site.ts";
+import { makeSite, runSteps, type Site, startCluster } from "./file-server/site.ts";
 import { until, unusable } from "./machines.ts";
 import { commandsOf, SHOP } from "./own-application/guide.ts";
 
@@ -98,6 +98,11 @@ async function onDrbd(site: Site): Promise<void> {
   await underUploads(site, "A mirror by DRBD", IN_SYNC);
 }
 
+async function bootAll({ nodes }: Site): Promise<void> {
+  for (const node of nodes.filter(({ offMs }) => offMs !== null)) await node.boot();
+  await nodes[0].must(waitFor("crm_mon -1 | grep -q 'Online: . node1 node2 '"));
+}
+
 const steps = choose(
   [
     { name: "nfs", run: onNfs },
@@ -111,18 +116,7 @@ else {
     `${file("/opt/shop.py", SHOP.program)}\n${file("/etc/systemd/system/shop.service", SHOP.unit)}\n${INSTALLATION}`,
   );
   await startCluster(site);
-  for (const { name, run } of steps) {
-    try {
-      for (const node of site.nodes.filter(({ offMs }) => offMs !== null)) await node.boot();
-      await site.nodes[0].must(waitFor("crm_mon -1 | grep -q 'Online: . node1 node2 '"));
-      await run(site);
-      console.log(`ok      ${name}`);
-    } catch (error) {
-      console.log(`FAILED  ${name}: ${(error as Error).message}\n        log: ${LOG}`);
-      process.exitCode = 1;
-      break;
-    }
-  }
+  await runSteps(site, steps, bootAll);
 }
 // The machines end with this process.
 process.exit();

@@ -11,7 +11,7 @@ const TIMEOUT = "timeout: 300s";
 const OPERATIONS = `[{name: monitor, interval: 300s, ${TIMEOUT}}, {name: start, ${TIMEOUT}}, {name: stop, ${TIMEOUT}}]`;
 /** Emulated, a monitor every ten seconds would take all the processor's time. */
 export const slower = (file: string): string =>
-  `sed -i -E 's/interval: 1([01])s/interval: 6\\1s/; s/timeout: [0-9]+s/${TIMEOUT}/; s/^( +)agent: ocf:heartbeat:.*/&\\n\\1operations: ${OPERATIONS}/' ${file}`;
+  `perl -0pi -e 's/interval: [12]([01])s/interval: 6$1s/g; s/ timeout: [0-9]+s/ ${TIMEOUT}/g; s/^( +)agent: ocf:heartbeat:.*\\n(?!(\\1.*\\n)*\\1operations:)/$&$1operations: ${OPERATIONS}\\n/gm' ${file}`;
 
 const commandsOf = (section: number): string[] =>
   stepsOf(PAGE).flatMap(({ heading, command }) =>

@@ -1,5 +1,5 @@
 /** Two emulated nodes that are ready for file-server.md, and a third machine as arbitrator and client. */
-import { emulateMachines, type Machine, withPcsd } from "../emulated/machines.ts";
+import { emulateMachines, LOG, type Machine, withPcsd } from "../emulated/machines.ts";
 import { serveSwitch, WITH_SWITCH } from "../emulated/power-switch.ts";
 
 export interface Site {
@@ -66,4 +66,25 @@ export async function startCluster({ nodes, client }: Site): Promise<void> {
   await client.must("systemctl start corosync-qnetd");
   const units = "corosync corosync-qdevice pacemaker";
   await Promise.all(nodes.map((node) => node.must(`systemctl enable --now ${units}`)));
+}
+
+export interface Step {
+  name: string;
+  run: (site: Site) => Promise<void>;
+}
+
+/** `before` precedes each step. A failure ends the run. With KEEP=1 the machines then stay up until the standard input ends. */
+export async function runSteps(site: Site, steps: Step[], before: Step["run"]): Promise<void> {
+  for (const { name, run } of steps) {
+    try {
+      await before(site);
+      await run(site);
+      console.log(`ok      ${name}`);
+    } catch (error) {
+      console.log(`FAILED  ${name}: ${(error as Error).message}\n        log: ${LOG}`);
+      process.exitCode = 1;
+      if (process.env["KEEP"] !== undefined) await Bun.stdin.text();
+      return;
+    }
+  }
 }

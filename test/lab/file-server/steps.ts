@@ -2,7 +2,7 @@
 import { ensure } from "../checks.ts";
 import { LIMIT_S, type Machine, waitFor } from "../emulated/machines.ts";
 import { until } from "../machines.ts";
-import type { Site } from "./site.ts";
+import type { Site, Step } from "./site.ts";
 
 const GUARD = "drbd-fence-by-handler";
 const HAS_GUARD = `grep -q ${GUARD} /var/lib/pacemaker/cib/cib.xml`;
@@ -206,7 +206,7 @@ export async function settle(site: Site): Promise<void> {
   await Promise.all(site.nodes.map((node) => node.must("muster export >/root/all.yaml && sync")));
 }
 
-export const STEPS: { name: string; run: (site: Site) => Promise<void> }[] = [
+export const STEPS: Step[] = [
   { name: "standby", run: standby },
   { name: "cut-link", run: cutLink },
   { name: "power-off", run: powerOff },
