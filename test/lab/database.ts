@@ -15,6 +15,7 @@ import {
 } from "./database/guide.ts";
 import { PATRONI, setUpPatroni } from "./database/patroni.ts";
 import { lab, must, until } from "./machines.ts";
+import { ensureNoDataStayBehind } from "./own-application/finding.ts";
 import { addHardware, removeHardware } from "./sbd/hardware.ts";
 import { initProven } from "./sbd/proven.ts";
 
@@ -79,6 +80,7 @@ async function guide(): Promise<void> {
   const client = await connect(BY_THE_GUIDE);
   await switches(BY_THE_GUIDE, client);
   must("node2", "! crm_mon -1 | grep Failed");
+  ensureNoDataStayBehind();
   await crash(BY_THE_GUIDE, client, "crash");
   must("node1", `pcs stonith create fence fence_lab pcmk_host_list=${NODES} --wait`);
   await crash(BY_THE_GUIDE, client, "crash with a fence device");

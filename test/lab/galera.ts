@@ -23,6 +23,7 @@ import {
   putFiles,
   SMALL_MARIADB,
 } from "./openstack/machines.ts";
+import { ensureNoDataStayBehind } from "./own-application/finding.ts";
 import { holderOf } from "./services.ts";
 
 const DATA = `create database shop; use shop; grant all on shop.* to shop identified by 'lab';
@@ -48,6 +49,7 @@ async function setUp({ stack }: Cluster): Promise<void> {
     rules: { "muster apply": { add: "--yes" }, "pcs status": { before: promoted } },
   });
   must("node1", `mariadb -e "${DATA}"`);
+  if (stack !== "reference") ensureNoDataStayBehind();
   startClient(stack, { row: addressOf(33) });
 }
 

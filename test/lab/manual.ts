@@ -5,6 +5,7 @@
 import { follow, type Place, type Plan } from "../harness/guide.ts";
 import { ensure, runChecks } from "./checks.ts";
 import { install, lab, must, on, until } from "./machines.ts";
+import { ensureNoDataStayBehind } from "./own-application/finding.ts";
 
 const THREE = ["node1", "node2", "node3"];
 const PAIR = ["node1", "node2"];
@@ -96,6 +97,7 @@ async function addService(nodes: string[]): Promise<string[]> {
     })),
   ];
   await online(nodes);
+  ensureNoDataStayBehind();
   return faults;
 }
 
@@ -120,7 +122,8 @@ async function twoNodesGuide(): Promise<string[]> {
       rules: { "pcs host auth": AUTH, "pcs qdevice": { nodes: ["node3"] } },
     })),
     ...(await addService(PAIR)),
-    ...(await read("two-nodes", place, {})),
+    // stateless.ts has the pair without fencing.
+    ...(await read("two-nodes", place, { sections: /^(?!Without fencing)/ })),
   ];
 }
 
@@ -183,6 +186,7 @@ async function haproxyGuide(): Promise<string[]> {
     },
   });
   for (const address of [180, 181, 182]) await answers(`10.77.0.${address}`);
+  ensureNoDataStayBehind();
   return faults;
 }
 

@@ -7,6 +7,7 @@
 import { join } from "node:path";
 import { type Cluster, choose, ensure, runChecks } from "./checks.ts";
 import { LAB, lab, seenTwice } from "./machines.ts";
+import { ensureNoDataStayBehind } from "./own-application/finding.ts";
 import { type Tally, whileWriting } from "./real-services/client.ts";
 import { FAULTS, type Fault, gather, whole } from "./real-services/faults.ts";
 import { installServices, SERVICES } from "./real-services/recipes.ts";
@@ -31,10 +32,11 @@ function root(stack: string): string {
   return name;
 }
 
-async function prepare({ nodes }: Cluster): Promise<void> {
+async function prepare({ stack, nodes }: Cluster): Promise<void> {
   lab("reboots", "off");
   await installServices(services, nodes);
   await whole({ nodes, services });
+  if (stack !== "reference") ensureNoDataStayBehind();
 }
 
 async function sufferOnce(fault: Fault, { stack, nodes, fenced }: Cluster): Promise<Tally[]> {

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { stepsOf } from "../../harness/guide.ts";
 import { waitFor } from "../emulated/machines.ts";
+import { CHECK_ALL, ensureNoDataStayBehind } from "../own-application/finding.ts";
 import type { Site } from "./site.ts";
 
 const PAGE = readFileSync(`${import.meta.dir}/../../../packaging/docs/file-server.md`, "utf8");
@@ -44,6 +45,7 @@ export async function followGuide(site: Site): Promise<void> {
   await node1.must(`cd; ${example} && ${slower("nfs.yaml")}`);
   await node1.must(`cd; ${apply} --yes`);
   console.log((await node1.run(`${check} --timeout 300`)).out);
+  ensureNoDataStayBehind((await node1.run(CHECK_ALL)).out);
   await client.must("mount -t nfs4 192.0.2.20:/ /mnt");
   await client.must("systemd-run -q --unit writer python3 /opt/writer.py");
 }

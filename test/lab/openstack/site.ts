@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Cluster, ensure } from "../checks.ts";
 import { install, lab, labAsync, must, on, until } from "../machines.ts";
+import { ensureNoDataStayBehind } from "../own-application/finding.ts";
 import { confirmed, served, startClient } from "./client.ts";
 import {
   addressOf,
@@ -52,6 +53,7 @@ export async function setUp({ stack }: Cluster): Promise<void> {
   await addComputeNode(stack);
   startClient(stack, { project: PUBLIC, volume: PUBLIC, redis: REDIS });
   await whole();
+  if (stack !== "reference") ensureNoDataStayBehind();
 }
 
 /** The originals get the same configuration: here muster only edits a copy of their CIB. */
