@@ -5,6 +5,8 @@ import type { SimulatedCluster } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 
 const LOOK_MS = 5_000;
+/** A DC also shows as idle while it gives a vanished engine five seconds to return. */
+const IDLE_LOOKS = 3;
 
 /**
  * When a node is fenced, each surviving instance of a clone with `notify=true` is told that the instance there
@@ -44,10 +46,12 @@ export function watchNotices(cluster: SimulatedCluster, fail: (text: string) => 
       return isSteady ? `${lives} ${dc.node!.cib.get("epoch")} ${cluster.faultsStruck}` : null;
     };
     const before = circumstances();
+    let idleLooks = 0;
     const collect = (): void => {
       if (before === null || before !== circumstances()) debts.delete(debt);
       if (!debts.has(debt)) return;
-      if (!cluster.settled()) cluster.queue.after(LOOK_MS, collect);
+      idleLooks = cluster.settled() ? idleLooks + 1 : 0;
+      if (idleLooks < IDLE_LOOKS) cluster.queue.after(LOOK_MS, collect);
       else if (debts.delete(debt)) fail(`no notification of the fencing: ${debt}`);
     };
     debts.add(debt);

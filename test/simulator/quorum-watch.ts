@@ -20,8 +20,8 @@ interface Loss {
 export class QuorumWatch {
   readonly #cluster: SimulatedCluster;
   readonly #fail: (text: string) => void;
-  /** More than half of so many nodes are a quorum. */
-  readonly #majorityOf: number;
+  /** An administrator may take a node that is off from the list, and the others hear late of its return. */
+  #fewestListed = Infinity;
   /** The resources whose starts are under way, by node and its life. */
   readonly #starting = new Map<string, Set<string>>();
   readonly #losses = new Map<number, Loss>();
@@ -31,8 +31,6 @@ export class QuorumWatch {
   constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
     this.#cluster = cluster;
     this.#fail = fail;
-    const { length } = cluster.machines;
-    this.#majorityOf = cluster.breaksTies ? length - 1 : length;
     cluster.onNote.push((who, text) => {
       const target = FENCING_REQUEST.exec(text)?.[1];
       if (target !== undefined) this.#fencingRequested(cluster.machine(who), target);
@@ -51,11 +49,13 @@ export class QuorumWatch {
   check(): void {
     const { machines, ring, world, queue } = this.#cluster;
     const sides = new Map<number, Loss[]>();
+    const listed = Math.min(this.#fewestListed, ring.files.plan.nodes.length);
+    this.#fewestListed = listed;
     for (const { name, nodeId, engine } of machines) {
       const { side, quorate, members } = ring.view(nodeId);
       if (quorate) {
-        if (members * 2 <= this.#majorityOf) {
-          this.#fail(`${name} says that ${members} of ${machines.length} nodes have quorum`);
+        if (members * 2 <= listed - Number(this.#cluster.breaksTies)) {
+          this.#fail(`${name} says that ${members} of ${listed} nodes have quorum`);
         }
         this.#losses.delete(nodeId);
         if (engine !== null) this.#quorate.set(nodeId, engine.pid);
