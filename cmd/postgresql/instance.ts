@@ -11,6 +11,7 @@ import {
 import { basename, dirname, join, resolve } from "node:path";
 import { Ocf } from "../../internal/base/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
+import { entryOf } from "../../internal/host/os/mod.ts";
 
 /** Ends an action with this exit code. The cluster shows the message beside the failure. */
 export class Failure extends Error {
@@ -67,7 +68,7 @@ export async function readInstance(anew: boolean): Promise<Instance> {
     aside: `${datadir}.muster`,
     port,
     socketFolder: parameter("pghost") || "/var/run/postgresql",
-    owner: accountOf(parameter("system_user") || "postgres"),
+    owner: ownerOf(parameter("system_user") || "postgres", noted ? { run } : null),
     synchronous: !/^(false|no|off|n|0)$/.test(parameter("synchronous")),
     timeoutMs: Number(parameter("CRM_meta_timeout")) || 120_000,
   };
@@ -78,9 +79,19 @@ async function ownName(): Promise<string> {
   return info.ok ? info.value.nodeName : "";
 }
 
-/** The numbers are NaN if there is no such account. */
-function accountOf(name: string): Instance["owner"] {
-  const entry = Bun.spawnSync(["getent", "passwd", name]).stdout.toString().split(":");
+/**
+ * The numbers are NaN if there is no such account. A started instance keeps the answer, so that a directory server that hangs
+ * makes no stop fail.
+ */
+function ownerOf(name: string, started: Notes | null): Instance["owner"] {
+  const known = started === null ? "" : noted(started, "owner");
+  const line = known.startsWith(`${name}:`) ? known : entryOf("passwd", name);
+  try {
+    if (started !== null && line !== known) note(started, "owner", line);
+  } catch {
+    // The folder is full, or a stop has just removed it.
+  }
+  const entry = line.split(":");
   return { name, uid: Number(entry[2]), gid: Number(entry[3]), home: entry[5] ?? "/" };
 }
 
@@ -135,8 +146,11 @@ export function namesIn(folder: string): string[] {
   }
 }
 
+type Notes = Pick<Instance, "run">;
+
 type Note =
   | "paths"
+  | "owner"
   // The background process that rejoins: its number, whether it has had its first turn, and since when it expects a promotion.
   | "worker"
   | "settled"
@@ -167,16 +181,16 @@ type Note =
   | "restore-command"
   | "uses-archive";
 
-export function noted({ run }: Instance, name: Note): string {
+export function noted({ run }: Notes, name: Note): string {
   return textOf(join(run, name));
 }
 
-export function hasNote({ run }: Instance, name: Note): boolean {
+export function hasNote({ run }: Notes, name: Note): boolean {
   return existsSync(join(run, name));
 }
 
 /** Null deletes the note. */
-export function note({ run }: Instance, name: Note, value: string | null = ""): void {
+export function note({ run }: Notes, name: Note, value: string | null = ""): void {
   const path = join(run, name);
   if (value === null) return rmSync(path, { force: true });
   writeFileSync(`${path}.${process.pid}`, `${value}\n`);

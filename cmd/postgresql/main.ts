@@ -61,7 +61,8 @@ function validate(db: Instance): void {
     );
   if (!existsSync(underRoot(Paths.corosyncAuthkey)))
     throw lacking("the cluster has no key; create one with 'pcs cluster authkey corosync'");
-  if (Number.isNaN(db.owner.uid)) throw lacking(`no such user: ${db.owner.name}`);
+  if (Number.isNaN(db.owner.uid))
+    throw lacking(`no such user, or the name service does not answer: ${db.owner.name}`);
   if (Bun.which("setpriv") === null) throw lacking("no such program: setpriv");
   if (!/^\d+$/.test(db.port))
     throw new Failure(`pgport is not a number: ${db.port}`, Ocf.notConfigured);

@@ -65,8 +65,13 @@ async function ask(who: string | number): Promise<Account | null> {
 
 /** Number of a user (`passwd`) or a group by name; null when there is none. */
 export function idOf(database: "passwd" | "group", name: string): number | null {
-  const id = Bun.spawnSync(["getent", database, name], ASKING).stdout.toString().split(":")[2];
+  const id = entryOf(database, name).split(":")[2];
   return id === undefined ? null : Number(id);
+}
+
+/** The line as /etc/passwd or /etc/group would have it; empty when there is none, or no answer in time. */
+export function entryOf(database: "passwd" | "group", name: string): string {
+  return Bun.spawnSync(["getent", "--", database, name], ASKING).stdout.toString().trimEnd();
 }
 
 /** As {@link idOf}, for a daemon that must not wait. */

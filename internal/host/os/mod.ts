@@ -1,5 +1,5 @@
 /** Paths, time, accounts and other small facts of this machine. Every command loads this, so it stays light. */
-export { accountOf, idOf, lookUpAccount, lookUpId } from "./accounts.ts";
+export { accountOf, entryOf, idOf, lookUpAccount, lookUpId } from "./accounts.ts";
 export { namedCaller } from "./caller.ts";
 export { clock, now, within } from "./clock.ts";
 export { readDefaults } from "./defaults-file.ts";

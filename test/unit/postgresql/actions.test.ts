@@ -1,12 +1,13 @@
 /** What the agent does with files and programs, where that needs no server. */
-import { afterAll, expect, test } from "bun:test";
+import { afterAll, expect, spyOn, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import type { Instance } from "../../../cmd/postgresql/instance.ts";
+import { type Instance, readInstance } from "../../../cmd/postgresql/instance.ts";
 import { ask } from "../../../cmd/postgresql/programs.ts";
 import { ensureOwnFolder } from "../../../cmd/postgresql/repairs.ts";
 import { guardedRestore } from "../../../cmd/postgresql/server.ts";
+import { Limits } from "../../../internal/base/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "postgresql-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -53,5 +54,27 @@ test("the folder of the data must be its owner's, or be named by the resource", 
     expect(() => ensureOwnFolder(instance(present, other))).toThrow("present.muster does not");
   } finally {
     delete process.env["OCF_RESKEY_datadir"];
+  }
+});
+
+test("the name service has a time limit, and a started instance asks it only once", async () => {
+  const variables = {
+    HA_RSCTMP: folder,
+    OCF_RESOURCE_INSTANCE: "db",
+    OCF_RESKEY_CRM_meta_on_node: "a",
+    OCF_RESKEY_system_user: "root",
+  };
+  mkdirSync(join(folder, "postgresql-db"));
+  writeFileSync(join(folder, "postgresql-db/paths"), "/bin\n/etc\n/data\n");
+  Object.assign(process.env, variables);
+  const asked = spyOn(Bun, "spawnSync");
+  try {
+    for (const _ of ["monitor", "stop"]) expect((await readInstance(false)).owner.uid).toBe(0);
+    expect(asked.mock.calls).toMatchObject([
+      [expect.anything(), { timeout: Limits.nameServiceMs }],
+    ]);
+  } finally {
+    asked.mockRestore();
+    for (const name of Object.keys(variables)) delete process.env[name];
   }
 });
