@@ -172,7 +172,6 @@ type Note =
   | "slot"
   | "awaited-slots"
   | "limits"
-  | "reserve"
   // The administrator's settings when they last had no mistake, and whether they stand in for the files.
   | "good-settings"
   | "uses-good-settings"

@@ -34,8 +34,8 @@ import {
   writeSettings,
 } from "./settings.ts";
 
-/** pg_rewind and the copying of slots need ordinary connections, even to a primary that is full. */
-const RESERVED_CONNECTIONS = "3";
+const RESERVES = ["superuser_reserved_connections", "reserved_connections"];
+const STANDBYS_RESERVE = 2;
 const STANDBY_START_MS = 3_000;
 
 /** postgresql.auto.conf overrides our file, and restores and `pg_basebackup -R` write these into it. */
@@ -144,20 +144,39 @@ async function prepareSettings(db: Instance, { limits }: Control): Promise<void>
   if (LEFT_BY_RESTORES.test(textOf(automatic)))
     await must(db, ["sed", "-Ei", `s/${LEFT_BY_RESTORES.source}/#&/`, automatic]);
   note(db, "limits", null);
-  note(db, "reserve", majorVersion(db) >= 16 ? RESERVED_CONNECTIONS : null);
   await writeSettings(db);
-  const names = ["hba_file", "restore_command", ...limits.map(([name]) => name)];
+  // ALTER SYSTEM would override one half of `sharedReserve`.
+  const mayShare = majorVersion(db) >= 16 && !textOf(automatic).includes("reserved_connections");
+  const names = [
+    "hba_file",
+    "restore_command",
+    ...limits.map(([name]) => name),
+    ...(mayShare ? RESERVES : []),
+  ];
   const [rules = "", restoreCommand = "", ...values] = await Promise.all(
     names.map((name) => configured(db, name)),
   );
   // A copy does not include Debian's /etc/postgresql, so the primary may have had higher limits.
   const raised = limits.filter(([, least], at) => Number(values[at]) < least);
-  note(db, "limits", raised.map(([name, least]) => `${name} = ${least}`).join("\n"));
-  if (raised.length > 0) await writeSettings(db);
+  const changed = [...raised, ...sharedReserve(values.slice(limits.length).map(Number))];
+  note(db, "limits", changed.map(([name, value]) => `${name} = ${value}`).join("\n"));
+  if (changed.length > 0) await writeSettings(db);
   note(db, "rules", rules);
   note(db, "restore-command", restoreCommand);
   // The administrator may have admitted the role in another way. If not, the standbys say so.
   await admitRole(db).catch(console.error);
+}
+
+/**
+ * pg_rewind and the copying of slots need ordinary connections, even to a primary that is full. They get some of those that are
+ * kept for superusers, who may use them too. So clients lose none, and a max_connections that was enough stays so.
+ */
+function sharedReserve([superusers = 0, others]: number[]): Control["limits"] {
+  if (others !== 0 || superusers <= STANDBYS_RESERVE) return [];
+  return [
+    [RESERVES[0]!, superusers - STANDBYS_RESERVE],
+    [RESERVES[1]!, STANDBYS_RESERVE],
+  ];
 }
 
 async function configured(db: Instance, name: string): Promise<string> {

@@ -42,7 +42,6 @@ function defaults(db: Instance): Record<string, string> {
     wal_keep_size: "1GB",
     wal_retrieve_retry_interval: "200ms",
     logging_collector: "on",
-    ...(hasNote(db, "reserve") && { reserved_connections: noted(db, "reserve") }),
     ...(log !== null && {
       log_directory: "/var/log/postgresql",
       log_filename: log,

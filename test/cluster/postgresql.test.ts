@@ -298,12 +298,22 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
   async "a standby rejoins a primary whose waiting clients have filled it"(db) {
     const [primary, ...standbys] = await db.whole();
     db.must("pcs", "node", "standby", ...standbys, "--wait=170");
-    const clients = [...Array(12).fill("app"), ...Array(6).fill(OWNER)].map((user) =>
+    const connect = (user: string) =>
       Bun.spawn(db.words("psql", ...db.psql(primary, user, "insert into written values (0)")), {
         cwd: "/",
         stderr: "ignore",
-      }),
-    );
+      });
+    const clients = Array(12).fill("app").map(connect);
+    await db.until("clients have all but PostgreSQL's three reserved connections", () => {
+      clients.push(connect("app"));
+      return db.sql(primary, "select count(*) from pg_stat_activity where usename = 'app'") === "9";
+    });
+    if (Number(db.sql(primary, "show server_version_num")) >= 160000)
+      await db.until(
+        "pg_rewind could connect",
+        () => db.run("psql", ...db.psql(primary, "muster_replication", "select 1")) === "1",
+      );
+    clients.push(...Array(6).fill(OWNER).map(connect));
     await db.finding("commits-wait");
     await db.until(
       "it is full",
