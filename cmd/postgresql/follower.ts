@@ -1,19 +1,25 @@
 /** Brings a node to stream from the primary, one step at each turn. `internal/postgresql/return.ts` decides which. */
-import { forkOf, lsnNumber, type Promotion, stepOfReturn } from "../../internal/postgresql/mod.ts";
-import { connectionTo, ROLE } from "./access.ts";
-import { forgetPermanent, isOrdered, readProperty, setState } from "./cluster.ts";
+import {
+  beginOf,
+  forkOf,
+  lsnNumber,
+  type Promotion,
+  stepOfReturn,
+} from "../../internal/postgresql/mod.ts";
+import { connectionTo } from "./access.ts";
+import { forgetPermanent, isOrdered, published, readProperty, setState } from "./cluster.ts";
 import { historyFile, readMark, rewindMark, writeMark } from "./data.ts";
 import { Failure, hasNote, type Instance, note, noted, textOf } from "./instance.ts";
 import type { Progress } from "./position.ts";
 import { stopServer } from "./processes.ts";
 import { isRefused, must, outputOf, psqlWords, run } from "./programs.ts";
 import {
-  askPrimary,
   copy,
   countCommits,
   cutTornRecord,
   ensureRoomForCopy,
   isTooOld,
+  type OldData,
   type Primary,
   rewind,
 } from "./repairs.ts";
@@ -25,8 +31,8 @@ const QUERY_MS = 30_000;
 const STALL_MS = { primary: 5_000, archive: 120_000 };
 /** A copy burdens the primary, so each failure lengthens the pause. */
 const COPY_PAUSE_MS = { first: 10_000, most: 600_000 };
-/** How long commits may wait for a rewind that the primary has no room for. */
-const FULL_MS = 10_000;
+/** How long commits may wait for another standby, or for room for a rewind, before this node copies the database for their sake. */
+const NEEDED_MS = 10_000;
 
 type Pause = "eager" | "busy" | "idle" | "failed";
 /** Runs the work, shows its failure in the status, and returns whether it succeeded. */
@@ -39,7 +45,7 @@ export class Follower {
   #cutAt: number | null = null;
   #stall = { at: "", sinceMs: 0, hasRestarted: false };
   #copies = { notBeforeMs: 0, pauseMs: 0, hasOne: false };
-  #fullSinceMs: number | null = null;
+  #commitsWait: { timeline: number; sinceMs: number } | null = null;
   /** Where the primary's log ended when a restored backup began to follow it. */
   #goal: { timeline: number; lsn: number } | null = null;
 
@@ -67,6 +73,7 @@ export class Follower {
     const fork = forkOf({ timeline: position.timeline, history }, primary);
     const range = `${fork} ${replayed}`;
     const [system, adopted] = (await readProperty(db, "outside-last-promotion")).split(" ");
+    const isNeeded = await this.#isNeeded(record);
     const step = stepOfReturn({
       record,
       own: position,
@@ -74,6 +81,8 @@ export class Follower {
       adopted: system === record.system ? Number(adopted) : 0,
       isOrdered: await isOrdered(db, "rejoin", record),
       fork,
+      provenFrom: beginOf(record.unproven, primary),
+      isNeeded,
       replayed,
       commits: this.#counted?.range === range ? this.#counted.commits : undefined,
     });
@@ -82,9 +91,11 @@ export class Follower {
     await changeSettings(db, { upstream: "" });
     switch (step) {
       case "copy":
-        return this.#copy(primary, false);
+        return this.#copy(primary, "kept");
+      case "displace":
+        return this.#copy(primary, "displaced");
       case "rewind":
-        return this.#rewind(primary, own, fork);
+        return this.#rewind(primary, own, fork, isNeeded);
       case "count":
         this.#counted = { range, commits: await countCommits(db, own, fork) };
         return "eager";
@@ -98,6 +109,14 @@ export class Follower {
         await setState(db, `diverged ${record.timeline} ${this.#counted?.commits ?? "unknown"}`);
         return "idle";
     }
+  }
+
+  async #isNeeded({ primary, timeline }: Promotion): Promise<boolean> {
+    const doWait = (await published(this.#db, "lag")).get(primary) === "commits-wait";
+    if (!doWait) this.#commitsWait = null;
+    else if (this.#commitsWait?.timeline !== timeline)
+      this.#commitsWait = { timeline, sinceMs: performance.now() };
+    return performance.now() - (this.#commitsWait?.sinceMs ?? Infinity) >= NEEDED_MS;
   }
 
   async #connect(
@@ -138,7 +157,7 @@ export class Follower {
     if (await isTooOld(db, primary, position.lsn)) {
       const hasArchive = noted(db, "restore-command") !== "";
       if (!hasArchive || stalledMs > STALL_MS.archive)
-        return this.#copy(primary, this.#copies.hasOne);
+        return this.#copy(primary, this.#copies.hasOne ? "worthless" : "kept");
       if (!hasNote(db, "uses-archive")) note(db, "uses-archive");
     } else if (!this.#stall.hasRestarted) {
       // A server that has heard of an abandoned timeline looks for no other until it starts again.
@@ -148,12 +167,12 @@ export class Follower {
     return "idle";
   }
 
-  async #copy(primary: Primary, areWorthless: boolean): Promise<Pause> {
+  async #copy(primary: Primary, old: OldData): Promise<Pause> {
     const [db, copies] = [this.#db, this.#copies];
     if (performance.now() < copies.notBeforeMs) return "idle";
     await changeSettings(db, { upstream: "" });
     if (!(await this.#attempt("copy", () => ensureRoomForCopy(db, primary)))) return "failed";
-    const isCopied = await this.#attempt("copy", () => copy(db, primary, areWorthless));
+    const isCopied = await this.#attempt("copy", () => copy(db, primary, old));
     copies.notBeforeMs = performance.now() + copies.pauseMs;
     copies.pauseMs = Math.min(copies.pauseMs * 2 + COPY_PAUSE_MS.first, COPY_PAUSE_MS.most);
     if (!isCopied) return "failed";
@@ -162,32 +181,21 @@ export class Follower {
     return "eager";
   }
 
-  async #rewind(primary: Primary, own: Progress, fork: number): Promise<Pause> {
+  async #rewind(primary: Primary, own: Progress, fork: number, isNeeded: boolean): Promise<Pause> {
     const db = this.#db;
     const question = ["select timeline_id from pg_control_checkpoint()"];
     const words = psqlWords(db, `${primary.connection} dbname=postgres`, question);
     const answer = await run(db, words, { timeoutMs: QUERY_MS });
-    if (isRefused(answer) && (await this.#holdsCommitsUp(primary)))
-      return this.#copy(primary, false);
+    // pg_rewind needs an ordinary connection, and before version 16 none can be reserved for it. If the clients that fill the
+    // primary wait for this very standby, only a copy ends that.
+    if (isRefused(answer) && isNeeded) return this.#copy(primary, "kept");
     if (!(await this.#attempt("rewind", async () => outputOf(answer)))) return "idle";
-    this.#fullSinceMs = null;
     // pg_rewind sees the new timeline only after the primary's first checkpoint.
     if (Number(answer.output) !== primary.timeline) return "busy";
     await setState(db, "rewinding");
     if (!(await this.#attempt("rewind", () => rewind(db, primary, own, fork)))) return "failed";
     await forgetPermanent(`${db.id}-rejoin`, db.node);
     return "eager";
-  }
-
-  /**
-   * pg_rewind needs an ordinary connection, and before version 16 none can be reserved for it. If the clients that fill the primary
-   * wait for this very standby, only a copy ends that.
-   */
-  async #holdsCommitsUp(primary: Primary): Promise<boolean> {
-    this.#fullSinceMs ??= performance.now();
-    if (performance.now() - this.#fullSinceMs < FULL_MS || !this.#db.synchronous) return false;
-    const others = `select count(*) from pg_stat_replication where usename = '${ROLE}' and sync_state = 'quorum'`;
-    return (await askPrimary(this.#db, primary, others)) === "0";
   }
 }
 

@@ -163,6 +163,8 @@ type Note =
   | "positions"
   | "role-exists"
   | "idle-slots"
+  // The slots of the last primary that this one lacks.
+  | "lost-slots"
   // The path of pg_hba.conf.
   | "rules"
   // What goes into postgresql.conf.

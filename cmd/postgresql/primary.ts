@@ -27,7 +27,7 @@ import { type Instance, note, noted } from "./instance.ts";
 import { reload, until } from "./processes.ts";
 import { asOwner, literal, localServer, psqlWords, sql } from "./programs.ts";
 import { changeSettings, settingsFile, standbyNames } from "./settings.ts";
-import { leadSlots } from "./slots.ts";
+import { leadSlots, lostSlots } from "./slots.ts";
 import { commonRemarks, publishRemarks, STANDBYS, type Survey } from "./survey.ts";
 
 const MEBIBYTE = 2 ** 20;
@@ -66,6 +66,7 @@ export async function lead(
     publishRemarks(db, {
       ...(await commonRemarks(db, survey)),
       "not-synchronous": overridden,
+      "slots-lost": lostSlots(db, survey.slots),
       "slots-stay": stayingSlots(survey.slots).join(","),
     }),
   ]);

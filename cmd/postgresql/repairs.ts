@@ -23,7 +23,7 @@ export interface Primary {
   history: string;
 }
 
-export async function askPrimary(
+async function askPrimary(
   db: Instance,
   { connection }: Primary,
   statement: string,
@@ -87,8 +87,16 @@ export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise
     );
 }
 
-/** The old data stay in place until the copy is complete. `areWorthless`: they are a copy that has never replicated. */
-export async function copy(db: Instance, primary: Primary, areWorthless: boolean): Promise<void> {
+/** worthless: a copy that has never replicated. displaced: they have changes from outside, and nobody has ordered the copy. */
+export type OldData = "kept" | "worthless" | "displaced";
+
+/** The status names these folders until the administrator removes them. */
+export function displacedData({ aside }: Instance): string[] {
+  return namesIn(aside).flatMap((name) => (name.startsWith("displaced-") ? join(aside, name) : []));
+}
+
+/** The old data stay in place until the copy is complete. */
+export async function copy(db: Instance, primary: Primary, old: OldData): Promise<void> {
   const { datadir, aside } = db;
   const fresh = join(aside, "copy");
   await setState(db, "copying 0");
@@ -109,8 +117,10 @@ export async function copy(db: Instance, primary: Primary, areWorthless: boolean
   await stopServer(db, STOP_MS);
   ensureOwnFolder(db);
   const stamp = new Date().toISOString().replace(/[-:]|\.\d+/g, "");
-  if (namesIn(datadir).length > 0)
-    renameSync(datadir, join(aside, areWorthless ? "outdated" : `data-${stamp}`));
+  const name = { kept: `data-${stamp}`, displaced: `displaced-${stamp}`, worthless: "outdated" }[
+    old
+  ];
+  if (namesIn(datadir).length > 0) renameSync(datadir, join(aside, name));
   else if (existsSync(datadir)) rmdirSync(datadir);
   rmSync(join(aside, "rewind"), { force: true });
   renameSync(fresh, datadir);

@@ -43,6 +43,7 @@ async function drop(db: Instance, names: string[]): Promise<void> {
 export async function prepareSlots(db: Instance, holders: string[]): Promise<void> {
   if (majorVersion(db) < FIRST_VERSION) return;
   try {
+    note(db, "lost-slots", (await published(db, "slots-missing")).get(db.node) ?? "");
     const following = followingSlots(JSON.parse(await sql(db, `select ${SLOTS}`)));
     if (following.length === 0) return;
     await publish(db, "following-slots", following.join(","));
@@ -52,6 +53,14 @@ export async function prepareSlots(db: Instance, holders: string[]): Promise<voi
   } catch (error) {
     console.error(error);
   }
+}
+
+/** Those that this node had not copied by its promotion, until they are created anew. A rewind leaves no other trace of them. */
+export function lostSlots(db: Instance, slots: Slot[]): string {
+  const isLost = (name: string): boolean => !slots.some((slot) => slot.name === name);
+  const lost = noted(db, "lost-slots").split(",").filter(isLost).join(",");
+  if (lost !== noted(db, "lost-slots")) note(db, "lost-slots", lost);
+  return lost;
 }
 
 /** At each monitor of the primary. A standby that returns creates its slot anew, so an absent one holds no log back. */

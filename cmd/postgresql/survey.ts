@@ -6,6 +6,7 @@ import { printable, publish } from "./cluster.ts";
 import { hasNote, type Instance, note, noted } from "./instance.ts";
 import { IS_STREAMING } from "./position.ts";
 import { reload } from "./processes.ts";
+import { displacedData } from "./repairs.ts";
 import { withoutPrefixes } from "./server.ts";
 import { readOwnSetting, settingLines, settingsFile, writeSettings } from "./settings.ts";
 import { SLOTS } from "./slots.ts";
@@ -73,6 +74,7 @@ export async function commonRemarks(db: Instance, survey: Survey): Promise<Remar
   pending.delete("restore_command");
   return {
     mistake: mistake || (survey.wrongRule ?? ""),
+    displaced: displacedData(db).join(","),
     "needs-restart": [...pending].sort().join(","),
     "slots-unused": unusedSlots(survey.slots, survey.usualLogBytes, survey.primary === null).join(
       ",",

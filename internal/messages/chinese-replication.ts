@@ -25,6 +25,12 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "database-slots-stay.text": "{subject} 的一些复制槽在切换或故障转移时会留在原节点",
   "database-slots-stay.next":
     "从 PostgreSQL 17 起，带 failover 选项的逻辑复制槽会跟随主库。其他复制槽必须在新主库上重新创建；参见 'muster help database'。",
+  "database-displaced.text": "{subject} 在集群之外被更改过的数据已被移到一旁",
+  "database-displaced.next":
+    "由于提交在等待备库，该节点已复制主库的数据。请从该文件夹中保存所需内容，然后将其删除或移走；参见 'muster help database'。",
+  "database-slots-lost.text": "{subject} 的新主库缺少原主库的复制槽",
+  "database-slots-lost.next":
+    "该节点当时还没有可用的副本。请重新创建该复制槽，并让其消费者重新复制数据，因为它已错过一些更改。如果不再需要该复制槽，请确认此发现。",
   "database-slots-unused.text": "{subject} 有无人读取的复制槽，其日志正在占满磁盘",
   "database-slots-unused.next":
     "请启动该复制槽的消费者。如果它已转到其他节点或不再存在，请在该节点上用 pg_drop_replication_slot 删除该复制槽。",

@@ -29,6 +29,14 @@ export const ENGLISH_REPLICATION = {
     "{subject} has replication slots that a switch or failover would leave behind",
   "database-slots-stay.next":
     "From PostgreSQL 17 on, a logical slot with the option failover follows the primary. Any other slot has to be created anew on the next primary; see 'muster help database'.",
+  "database-displaced.text":
+    "Data of {subject} that were changed outside the cluster have been set aside",
+  "database-displaced.next":
+    "Commits were waiting for a standby, so that node has copied the primary's data. Save what you need from the folder, and then delete or move it; see 'muster help database'.",
+  "database-slots-lost.text":
+    "The new primary of {subject} lacks replication slots of the former one",
+  "database-slots-lost.next":
+    "This node had no usable copy yet. Create the slot anew, and have its consumer copy the data again, since it has missed changes. If you no longer need the slot, acknowledge the finding.",
   "database-slots-unused.text":
     "{subject} has replication slots that nobody reads, and their log fills the disk",
   "database-slots-unused.next":

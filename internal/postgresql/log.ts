@@ -59,6 +59,11 @@ export function forkOf(own: Log, primary: Log & { lsn: number }): number {
   return fork;
 }
 
+/** Where the primary's log has left the last timeline before this one; 0 if there is none. */
+export function beginOf(timeline: number, primary: Log): number {
+  return endsOf(primary, Infinity).findLast((each) => each.timeline < timeline)?.end ?? 0;
+}
+
 /** Each line of a history file names an earlier timeline, and the position at which the log left it. */
 function endsOf({ timeline, history }: Log, end: number): { timeline: number; end: number }[] {
   const earlier = [...history.matchAll(/^\s*(\d+)\s+([\dA-F]+\/[\dA-F]+)/gm)];

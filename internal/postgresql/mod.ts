@@ -1,7 +1,7 @@
 /** The decisions of ocf:muster:postgresql. `cmd/postgresql` gathers their facts and carries them out. */
 export { type Election, elect, recordOfPromotion, type Situation } from "./election.ts";
 export { acknowledgers, mayNarrow, narrowed, type Standby, widened } from "./holders.ts";
-export { forkOf, lsnNumber, lsnText, recordEnd, segmentOf } from "./log.ts";
+export { beginOf, forkOf, lsnNumber, lsnText, recordEnd, segmentOf } from "./log.ts";
 export { type Mark, markAtStart, mayResume, originOf } from "./origin.ts";
 export { type Position, parsePosition, positionText, withoutData } from "./position.ts";
 export { listOf, type Promotion, parsePromotion, promotionText } from "./record.ts";

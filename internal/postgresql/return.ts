@@ -6,6 +6,9 @@
  * 2. Commits are undone without a question only if no client can have been told of them. That is so if every promotion since
  *    the node's timeline was proven, because each then began with all acknowledged commits.
  * 3. A database that somebody has used is replaced only by an order, or if our own rewind has already spoilt it.
+ * 4. The exception is a server that was opened by hand, while every commit waits for a standby and no other comes. Its database
+ *    is set aside whole. That needs a log that agrees with the primary's beyond the last unproven promotion, so that all it has
+ *    in addition was written outside the cluster.
  */
 import type { Position } from "./position.ts";
 import type { Promotion } from "./record.ts";
@@ -21,13 +24,17 @@ export interface Return {
   isOrdered: boolean;
   /** Up to here the histories agree. */
   fork: number;
+  /** Where the timeline of the last unproven promotion begins in the primary's log. */
+  provenFrom: number;
+  /** The primary's commits have waited for some time, because no standby is connected. */
+  isNeeded: boolean;
   replayed: number;
   /** How many commits it has after the fork. Undefined before they are counted, and null if they cannot be. */
   commits?: number | null | undefined;
 }
 
-/** count: count the commits, and ask again. foreign, diverged: wait for an order. */
-type Step = "follow" | "rewind" | "copy" | "wait" | "count" | "foreign" | "diverged";
+/** count: count the commits, and ask again. displace: copy, and tell the administrator. foreign, diverged: wait for an order. */
+type Step = "follow" | "rewind" | "copy" | "displace" | "wait" | "count" | "foreign" | "diverged";
 
 export function stepOfReturn(facts: Return): Step {
   const { record, own, rewind, isOrdered, commits } = facts;
@@ -38,8 +45,11 @@ export function stepOfReturn(facts: Return): Step {
     return rewind !== "" || (own.kind === "broken" && isOrdered) ? "copy" : "wait";
   }
   if (own.system !== record.system) return isOrdered ? "copy" : "foreign";
-  if (own.origin === "outside" || own.timeline < facts.adopted)
-    return isOrdered ? "copy" : "diverged";
+  if (own.origin === "outside" || own.timeline < facts.adopted) {
+    if (isOrdered) return "copy";
+    const hasOnlyOwnChanges = own.timeline > facts.adopted && facts.fork > facts.provenFrom;
+    return facts.isNeeded && hasOnlyOwnChanges ? "displace" : "diverged";
+  }
   if (facts.replayed <= facts.fork) return "follow";
   const isProven = own.timeline >= record.unproven && own.timeline < record.timeline;
   if ((isProven && own.origin === "cluster") || commits === 0 || isOrdered) return "rewind";

@@ -326,7 +326,9 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     expect((await db.whole())[0]).toBe(primary);
   },
 
-  async "a standby that was promoted by hand wins no election"(db) {
+  async "a standby that was promoted by hand wins no election, and rejoins once commits wait for it"(
+    db,
+  ) {
     const [primary, stray, good] = await db.whole();
     db.must("pcs", "node", "standby", stray, "--wait=170");
     for (const action of ["start", "promote"]) db.byHand(stray, action);
@@ -337,13 +339,13 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     expect(await db.finding("replica-waits")).toStartWith(stray);
     db.must("pcs", "node", "standby", primary);
     await db.until("a promotion", () => db.sql(good, "select pg_is_in_recovery()") === "f");
+    const folder = /\/\S+displaced-\w+/.exec(await db.finding("database-displaced"))![0];
+    db.write(good);
+    expect(db.run("pg_controldata", folder)).toMatch(/state: +shut down in recovery/);
+    rmSync(folder, { recursive: true });
     db.must("pcs", "node", "unstandby", primary);
-    const timeline = Number.parseInt(
-      db.sql(good, "select left(pg_walfile_name(pg_current_wal_lsn()), 8)"),
-      16,
-    );
-    db.must("pcs", "node", "attribute", stray, `db-rejoin=${timeline}`);
     await db.whole();
+    expect(db.sql(stray, "select to_regclass('experiment')")).toBe("");
   },
 
   async "a slot follows the primary from version 17 on, and any other is reported"(db) {
@@ -374,6 +376,33 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     await untilCopied(next);
     await db.whole();
     db.sql(next, "select pg_drop_replication_slot('changes')");
+  },
+
+  async "from version 17 on, a slot that a crash has lost is reported"(db) {
+    const [primary, ...standbys] = await db.whole();
+    if (Number(db.sql(primary, "show server_version_num")) < 170000) return;
+    const create =
+      "select pg_create_logical_replication_slot('unread', 'test_decoding', failover => true)";
+    db.sql(primary, create);
+    db.write(primary);
+    await db.until(
+      "both standbys know that they lack it",
+      () =>
+        db.status().nodes.filter(({ attributes }) => "db-slots-missing" in attributes).length === 2,
+    );
+    db.cluster.sandbox("kill", primary);
+    expect(await db.finding("database-slots-lost")).toContain("unread");
+    const next = standbys.find((node) => db.sql(node, "select pg_is_in_recovery()") === "f")!;
+    db.sql(next, create);
+    await db.until("the finding ends", () =>
+      db.status().findings.every(({ kind }) => kind !== "database-slots-lost"),
+    );
+    db.sql(next, "select pg_drop_replication_slot('unread')");
+    await db.whole();
+    db.sql(
+      primary,
+      "select pg_drop_replication_slot(slot_name) from pg_replication_slots where not synced and failover",
+    );
   },
 
   async "from version 17 on, a subscriber gets every row through two crashes"(db) {

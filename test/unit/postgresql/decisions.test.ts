@@ -247,9 +247,21 @@ test.each([
     adopted: 0,
     isOrdered: false,
     fork: 50,
+    provenFrom: 0,
+    isNeeded: false,
     replayed: own.lsn,
   };
   expect<string>(stepOfReturn(facts)).toBe(step);
+});
+
+test.each([
+  ["was promoted by hand", "used 7+outside 5 99 5", 40, "displace"],
+  ["may also have commits that a promotion went without", "used 7+outside 5 99 5", 50, "diverged"],
+  ["has another database", "used 8+outside 5 99 5", 40, "foreign"],
+])("commits wait for a node that %s", (_, position, provenFrom, step) => {
+  const [record, own] = [parsePromotion(THREE)!, parsePosition("a", `4 ${position}`, 4)!];
+  const facts = { record, own, rewind: "", adopted: 0, isOrdered: false, fork: 50, replayed: 99 };
+  expect<string>(stepOfReturn({ ...facts, provenFrom, isNeeded: true })).toBe(step);
 });
 
 test.each([

@@ -72,6 +72,11 @@ test.each<[string, Partial<Rules>, RegExp]>([
     /erased without an order/,
   ],
   [
+    "a copy for the sake of waiting commits, whatever the node has",
+    { beginOf: () => -1 },
+    /erased without an order/,
+  ],
+  [
     "a wait for all nodes",
     {
       elect: (own, situation, isOrdered) =>

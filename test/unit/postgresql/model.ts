@@ -385,6 +385,8 @@ export class Model {
       adopted: this.#adopted,
       isOrdered,
       fork,
+      provenFrom: this.#rules.beginOf(record.unproven, logOf(source)),
+      isNeeded: this.#synchronous && !this.#nodes.some(({ isConnected }) => isConnected),
       replayed: own.lsn,
       commits,
     };
@@ -414,7 +416,7 @@ export class Model {
         "an acknowledged commit is erased without an order",
       );
       node.data = { ...copyOf(source), label: "ours", mark: { ...following, label: "ours" } };
-      this.#count(step === "copy" ? "copies" : "rewinds");
+      this.#count(step === "copy" ? "copies" : `${step}s`);
       this.#boot(node);
     }
   }
