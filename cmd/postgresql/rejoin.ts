@@ -119,6 +119,9 @@ class Rejoiner {
       !hasPrimary &&
       (await restingPosition(db, control, record)) !== null &&
       !(record !== null && (await isOrdered(db, "promote", record)));
+    // A rewound server opens only with log from the primary, so without that its start would use up its whole patience.
+    if (hasPrimary && record !== null && rewindMark(db) === `${record.timeline}`)
+      note(db, "upstream", record.primary);
     if (!mayRest) await startStandby(db, control);
   }
 

@@ -293,6 +293,9 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     await db.whole();
     expect(db.sql(primary, "select count(*) from written where n < 0")).toBe("0");
     expect(db.hasCopied(primary)).toBe(copies);
+    const log = Bun.spawnSync(["sh", "-c", `cat ${db.home(primary)}/data/log/*`]).stdout.toString();
+    // Since its last start, the server has never been left without a primary to ask.
+    expect(log.split("starting PostgreSQL").at(-1)).not.toContain("no-primary-yet");
   },
 
   async "a standby rejoins a primary whose waiting clients have filled it"(db) {
