@@ -2,6 +2,7 @@
 import { DATABASE_REMARKS, type DatabaseRemark } from "../../internal/forecast/mod.ts";
 import { type Slot, unusedSlots } from "../../internal/postgresql/mod.ts";
 import { ROLE } from "./access.ts";
+import { tendArchive } from "./archive.ts";
 import { printable, publish } from "./cluster.ts";
 import { hasNote, type Instance, note, noted } from "./instance.ts";
 import { IS_STREAMING } from "./position.ts";
@@ -36,6 +37,7 @@ export interface Survey {
     error: string | null;
   }[];
   wrongRule: string | null;
+  lastUnarchived: string | null;
   pendingRestart: string[];
 }
 
@@ -54,6 +56,7 @@ export const SURVEY = `select jsonb_build_object(
     from pg_file_settings order by seqno),
   'wrongRule', (select coalesce(to_jsonb(r) ->> 'file_name', current_setting('hba_file')) || ':' || line_number || ' ' || error
     from pg_hba_file_rules r where error is not null limit 1),
+  'lastUnarchived', (select last_failed_wal from pg_stat_archiver),
   'pendingRestart', array(select name from pg_settings where pending_restart))`;
 
 export type Remarks = Partial<Record<DatabaseRemark, string>>;
@@ -74,6 +77,7 @@ export async function commonRemarks(db: Instance, survey: Survey): Promise<Remar
   pending.delete("restore_command");
   return {
     mistake: mistake || (survey.wrongRule ?? ""),
+    "archive-fails": await tendArchive(db, survey.lastUnarchived),
     displaced: displacedData(db).join(","),
     "needs-restart": [...pending].sort().join(","),
     "slots-unused": unusedSlots(survey.slots, survey.usualLogBytes, survey.primary === null).join(

@@ -25,6 +25,7 @@ export const DATABASE_REMARKS = [
   "refuses",
   "mistake",
   "not-synchronous",
+  "archive-fails",
   "displaced",
   "needs-restart",
   "slots-lost",

@@ -25,6 +25,9 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "database-slots-stay.text": "{subject} 的一些复制槽在切换或故障转移时会留在原节点",
   "database-slots-stay.next":
     "从 PostgreSQL 17 起，带 failover 选项的逻辑复制槽会跟随主库。其他复制槽必须在新主库上重新创建；参见 'muster help database'。",
+  "database-archive-fails.text": "{subject} 无法归档其日志",
+  "database-archive-fails.next":
+    "PostgreSQL 的日志说明了 archive_command 对该文件失败的原因。在修复之前，任何恢复都无法越过该文件，而且日志会占满磁盘。",
   "database-displaced.text": "{subject} 在集群之外被更改过的数据已被移到一旁",
   "database-displaced.next":
     "由于提交在等待备库，该节点已复制主库的数据。请从该文件夹中保存所需内容，然后将其删除或移走；参见 'muster help database'。",

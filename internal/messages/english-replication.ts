@@ -29,6 +29,9 @@ export const ENGLISH_REPLICATION = {
     "{subject} has replication slots that a switch or failover would leave behind",
   "database-slots-stay.next":
     "From PostgreSQL 17 on, a logical slot with the option failover follows the primary. Any other slot has to be created anew on the next primary; see 'muster help database'.",
+  "database-archive-fails.text": "{subject} cannot archive its log",
+  "database-archive-fails.next":
+    "PostgreSQL's log says why archive_command fails for that file. Until it works, no restore gets past that file, and the log fills the disk.",
   "database-displaced.text":
     "Data of {subject} that were changed outside the cluster have been set aside",
   "database-displaced.next":

@@ -12,6 +12,7 @@ import {
   readdirSync,
   renameSync,
   rmSync,
+  utimesSync,
   writeFileSync,
 } from "node:fs";
 import { userInfo } from "node:os";
@@ -459,6 +460,28 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     } finally {
       db.byHand("subscriber", "stop");
     }
+  },
+
+  async "a partial file that the archive refuses is skipped, and any other is reported"(db) {
+    const [primary] = await db.whole();
+    await db.archive(primary);
+    db.write(primary);
+    const present = (node: string): string =>
+      db.sql(node, "select pg_walfile_name(pg_current_wal_lsn())");
+    // As a primary leaves it that has crashed right after its promotion.
+    writeFileSync(join(db.home("archive"), `${present(primary)}.partial`), "");
+    db.cluster.sandbox("kill", primary);
+    const [promoted] = await db.whole();
+    await db.archive(promoted);
+    db.write(promoted);
+    const file = present(promoted);
+    writeFileSync(join(db.home("archive"), file), "");
+    db.sql(promoted, "select pg_switch_wal()");
+    utimesSync(join(db.home(promoted), `data/pg_wal/archive_status/${file}.ready`), 0, 0);
+    expect(await db.finding("database-archive-fails")).toContain(file);
+    rmSync(join(db.home("archive"), file));
+    db.write(promoted);
+    await db.archive(promoted);
   },
 
   async "a standby from an old backup catches up from the archive"(db) {
