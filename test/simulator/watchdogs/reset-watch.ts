@@ -24,6 +24,12 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
     if (deed.action === "start" && deed.rc === null) starts.set(key, deed);
     else if (deed.action !== "meta-data") starts.delete(key);
   });
+  /** The nodes that have stopped in order while another could not store that. */
+  const forgotten = new Set<Machine>();
+  cluster.onLeft.push((left) => {
+    const isUnstored = cluster.machines.some((other) => other !== left && other.disk.full);
+    forgotten[isUnstored ? "add" : "delete"](left);
+  });
   cluster.onEvent.push((event) => {
     if (event.kind !== "fencing-ended" || !event.succeeded) return;
     const machine = cluster.machines.find(({ name }) => name === event.node);
@@ -36,7 +42,11 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
       ...[...world.activeOn(name), ...starting].filter((id) => !world.deceived.has(id)),
       ...(engine === null ? [] : world.leftoversOn(name).map((unit) => `a process of ${unit}`)),
     ];
-    if (running.length > 0) fail(`${name} counts as fenced, and runs ${running.join(", ")}`);
+    const text = `${name} counts as fenced, and runs ${running.join(", ")}`;
+    if (running.length > 0 && engine === null && forgotten.has(machine)) {
+      cluster.knownLimits.push(`L18, a full disk has lost the record of a stop: ${text}`);
+      for (const resource of running) world.deceived.add(resource);
+    } else if (running.length > 0) fail(text);
     else for (const tell of cluster.onConfirmed) tell(name, "off");
   });
 }

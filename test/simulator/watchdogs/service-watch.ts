@@ -17,6 +17,16 @@ const RESTRAINTS = new Map([
 export function watchService(cluster: SimulatedCluster, fail: (text: string) => void): void {
   let sinceMs = 0;
   let changes = -1;
+  // The others cannot see that a node which was stopped with its services has rebooted since.
+  const mayRunServices = (name: string): boolean =>
+    cluster.world.activeOn(name).length > 0 ||
+    cluster.machines.some(({ node }) =>
+      node?.cib
+        .descendants("node")
+        .filter((entry) => entry.get("uname") === name)
+        .flatMap((entry) => entry.descendants("nvpair"))
+        .some((pair) => pair.get("name") === "#left-running"),
+    );
   const look = (): void => {
     const { machines, queue, ring, world } = cluster;
     const isDue =
@@ -26,7 +36,7 @@ export function watchService(cluster: SimulatedCluster, fail: (text: string) => 
       !ring.rough &&
       machines.some(couldStart) &&
       // Its watchdog may be off, so that only the administrator can go on.
-      !machines.some(({ name, engine }) => engine === null && world.activeOn(name).length > 0);
+      !machines.some(({ name, engine }) => engine === null && mayRunServices(name));
     changes = ring.changes;
     if (!isDue) sinceMs = queue.nowMs;
     if (queue.nowMs - sinceMs < FAILOVER_MS) queue.after(LOOK_MS, look);
