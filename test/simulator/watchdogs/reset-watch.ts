@@ -45,7 +45,7 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
     const text = `${name} counts as fenced, and runs ${running.join(", ")}`;
     if (running.length > 0 && engine === null && forgotten.has(machine)) {
       cluster.knownLimits.push(`L18, a full disk has lost the record of a stop: ${text}`);
-      for (const resource of running) world.deceived.add(resource);
+      world.undead.add(name);
     } else if (running.length > 0) fail(text);
     else for (const tell of cluster.onConfirmed) tell(name, "off");
   });
