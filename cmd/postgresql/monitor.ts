@@ -7,6 +7,7 @@ import { Failure, hasNote, type Instance, noted } from "./instance.ts";
 import { lead } from "./primary.ts";
 import { isRejoining, isRunning, startRejoining } from "./processes.ts";
 import { ask, complaintIn, localServer, readiness } from "./programs.ts";
+import { wasStartedByHand } from "./server.ts";
 import { followSlots } from "./slots.ts";
 import { commonRemarks, publishRemarks, SURVEY, type Survey } from "./survey.ts";
 
@@ -29,6 +30,11 @@ export async function monitor(db: Instance): Promise<number> {
     throw new Failure("PostgreSQL was restarted as a standby outside the cluster");
   else if (survey.primary !== null && !isPromoted)
     throw new Failure("PostgreSQL was promoted outside the cluster", Ocf.failedPromoted);
+  else if (wasStartedByHand(db))
+    throw new Failure(
+      "PostgreSQL was started outside the cluster, and lacks the settings for replication",
+      isPromoted ? Ocf.failedPromoted : Ocf.error,
+    );
   // The server works, so nothing that fails from here on is a reason to restart it.
   else await tend(db, survey).catch(console.error);
   return isPromoted ? Ocf.promoted : Ocf.ok;

@@ -2,12 +2,15 @@
 import { closeSync, existsSync, openSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { ownCommand } from "../../internal/host/agents/mod.ts";
+import { callEngine } from "../../internal/host/clients/mod.ts";
 import { statFields } from "../../internal/host/os/mod.ts";
 import { Failure, type Instance, namesIn, note, noted, textOf } from "./instance.ts";
 
 export const WORKER_ACTION = "rejoin-in-background";
 const IMMEDIATE_STOP_MS = 10_000;
 const KILL_MS = 10_000;
+/** A node without quorum is reset about twelve seconds later, unless all its services have stopped. */
+const WITHOUT_QUORUM_MS = 4_000;
 
 /** Returns whether it became so in time. */
 export async function until(
@@ -73,13 +76,23 @@ function serverProcesses(db: Instance): number[] {
   return allProcesses().filter((pid) => isServerProcess(db, pid) || isOurPostmaster(pid));
 }
 
-/** In order if that takes no longer than `patienceMs`, and else by force. */
+/** An orderly stop waits for the archive, which a node without quorum can seldom reach. */
+async function endsInOrder(hasEnded: () => boolean, patienceMs: number): Promise<boolean> {
+  for (let leftMs = patienceMs; leftMs > 0; leftMs -= WITHOUT_QUORUM_MS) {
+    if (await until(hasEnded, Math.min(leftMs, WITHOUT_QUORUM_MS))) return true;
+    const info = await callEngine("info", {}, { timeoutMs: 1_000 });
+    if (info.ok && !info.value.quorate) break;
+  }
+  return false;
+}
+
+/** In order if that takes no longer than `patienceMs` and the node has quorum, and else by force. */
 export async function stopServer(db: Instance, patienceMs: number): Promise<void> {
   const pid = postmaster(db);
   if (pid !== null) {
     const hasEnded = (): boolean => !isServerProcess(db, pid);
     signal(pid, "SIGINT");
-    if (!(await until(hasEnded, patienceMs))) signal(pid, "SIGQUIT");
+    if (!(await endsInOrder(hasEnded, patienceMs))) signal(pid, "SIGQUIT");
     await until(hasEnded, IMMEDIATE_STOP_MS);
   }
   const areGone = (): boolean => {

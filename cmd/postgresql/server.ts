@@ -44,6 +44,12 @@ const LEFT_BY_RESTORES = /^ *(primary_|recovery_target)/m;
 /** The options of the last start name `settingsFile`, as with 0.5.0. The resource may have had another id then. */
 const STARTED_BY_AGENT = /"config_file=[^"]*\/postgresql-[^/"]+\/postgresql\.conf"/;
 
+/** Such a server has none of the agent's settings: its commits wait for no standby, and it may listen only on localhost. */
+export function wasStartedByHand(db: Instance): boolean {
+  const options = textOf(join(db.datadir, "postmaster.opts"));
+  return options !== "" && !STARTED_BY_AGENT.test(options);
+}
+
 /** A start erases the signs of what was done to the data, so this comes first. */
 export async function markStoppedData(db: Instance, record: Promotion | null): Promise<Control> {
   const control = await readControl(db);
@@ -52,12 +58,11 @@ export async function markStoppedData(db: Instance, record: Promotion | null): P
   const ranAsPrimary =
     ["shut down", "shutting down", "in production"].includes(control.state) ||
     (control.state === "in crash recovery" && !isStandby);
-  const options = textOf(join(db.datadir, "postmaster.opts"));
   const data = {
     node: db.node,
     mark: readAnyMark(db),
     ranAsPrimary,
-    wasStartedByHand: options !== "" && !STARTED_BY_AGENT.test(options),
+    wasStartedByHand: wasStartedByHand(db),
     label: labelIn(db.datadir),
     newestHistory: newestHistory(db),
   };

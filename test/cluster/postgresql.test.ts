@@ -484,6 +484,44 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     await db.archive(promoted);
   },
 
+  async "a primary that was restarted by hand in maintenance gets its settings back"(db) {
+    const [primary] = await db.whole();
+    db.must("muster", "maintenance", "db-clone");
+    for (const action of ["stop", "start"]) db.byHand(primary, action);
+    db.write(primary);
+    db.must("pcs", "resource", "refresh", "db-clone");
+    db.must("pcs", "resource", "meta", "db-clone", "maintenance=");
+    await db.whole();
+    db.must("pcs", "resource", "cleanup", "db-clone");
+  },
+
+  async "without quorum, a stop does not wait for an archive that hangs"(db) {
+    const [primary, ...standbys] = await db.whole();
+    const hanging = join(db.home(primary), "hanging");
+    db.sql(
+      primary,
+      `alter system set archive_command = 'touch ${hanging}; sleep 600'`,
+      "select pg_reload_conf()",
+    );
+    await db.until("the archive hangs", () => {
+      db.write(primary);
+      db.sql(primary, "select pg_switch_wal()");
+      return existsSync(hanging);
+    });
+    writeFileSync(join(db.home(primary), "data/postgresql.auto.conf"), "");
+    for (const node of standbys) db.cluster.sandbox("kill", node);
+    const hasStopped = (): boolean => {
+      const { output } = db.cluster.exec(primary, "cibadmin", "--query", "--scope", "status");
+      return /id="db_last_0"[^>]* operation="stop"[^>]* rc-code="0"/.test(output);
+    };
+    const fromMs = performance.now();
+    await db.until("the stop", hasStopped);
+    // With quorum, the demotion alone would have waited for half of its timeout.
+    expect(performance.now() - fromMs).toBeLessThan(120_000 / 2);
+    for (const node of standbys) db.cluster.sandbox("boot", node);
+    await db.whole();
+  },
+
   async "a standby from an old backup catches up from the archive"(db) {
     const [primary, restored] = await db.whole();
     const [copies, data] = [db.hasCopied(restored), join(db.home(restored), "data")];
