@@ -206,7 +206,8 @@ export class Administrator {
       if (tries === 0) return;
       this.#cluster.queue.after(RETRY_MS, () => {
         if (this.#wishes.get(place)?.body !== body) return;
-        this.#insist(command, body, what, place, tries - 1);
+        // While no engine runs, nobody was asked.
+        this.#insist(command, body, what, place, machine === null ? tries : tries - 1);
       });
     };
     const wish = { body, answered: false, again };
