@@ -30,13 +30,14 @@ export async function monitor(db: Instance): Promise<number> {
     throw new Failure("PostgreSQL was restarted as a standby outside the cluster");
   else if (survey.primary !== null && !isPromoted)
     throw new Failure("PostgreSQL was promoted outside the cluster", Ocf.failedPromoted);
-  else if (wasStartedByHand(db))
+  // The server works, so nothing that fails here is a reason to restart it.
+  else await tend(db, survey).catch(console.error);
+  // This comes last, so that the record already says that its commits have waited for no standby.
+  if (wasStartedByHand(db))
     throw new Failure(
       "PostgreSQL was started outside the cluster, and lacks the settings for replication",
       isPromoted ? Ocf.failedPromoted : Ocf.error,
     );
-  // The server works, so nothing that fails from here on is a reason to restart it.
-  else await tend(db, survey).catch(console.error);
   return isPromoted ? Ocf.promoted : Ocf.ok;
 }
 

@@ -490,6 +490,9 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     for (const action of ["stop", "start"]) db.byHand(primary, action);
     db.write(primary);
     db.must("pcs", "resource", "refresh", "db-clone");
+    await db.until("the record says that commits have not waited", () =>
+      /last-promotion" value="[^"]*async/.test(db.cluster.exec(primary, "cibadmin", "-Q").output),
+    );
     db.must("pcs", "resource", "meta", "db-clone", "maintenance=");
     await db.whole();
     db.must("pcs", "resource", "cleanup", "db-clone");
