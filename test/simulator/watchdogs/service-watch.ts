@@ -50,6 +50,8 @@ function couldStart({ engine, node, name }: Machine): boolean {
   const pairs = node!.cib.descendants("nvpair");
   return (
     node!.cib.byId(APP, "primitive") !== null &&
+    // After an erasure the cluster has no leases, and then waits for a node that runs only its ring.
+    pairs.some((pair) => pair.get("name") === "watchdog-lease") &&
     node!.cib.byId(`voter-${name}`) === null &&
     !pairs.some((pair) => pair.get("name")?.startsWith(`fail-count-${APP}#start`)) &&
     !pairs.some((pair) => RESTRAINTS.get(pair.get("name") ?? "")?.includes(pair.get("value") ?? ""))
