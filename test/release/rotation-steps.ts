@@ -1,8 +1,10 @@
 /** The slow steps, which take turns: every other program of the lab, the long simulations and the soak. */
 import { existsSync } from "node:fs";
 import {
+  debIn,
   FIRST_SEED,
   inLab,
+  LAST_DEB,
   LAST_RELEASE,
   libraries,
   type Need,
@@ -11,10 +13,10 @@ import {
   PACKAGE,
   PACKAGED,
   programs,
+  released,
   type Step,
 } from "./steps.ts";
 
-const LAST_DEB = `$(echo ${LAST_RELEASE}/packages/muster_*_$(dpkg --print-architecture).deb)`;
 /** With the packages that have the originals' names. */
 const ALL_DEBS = `$(echo ${PACKAGED}/packages/muster_*.deb; ls ${PACKAGED}/packages/*.deb | grep -v /muster_)`;
 
@@ -61,7 +63,11 @@ const OF_CLUSTERS: Step[] = [
     "more-health",
     "health local reloads stacked-interface slow-start dead-back-end power-cut follow-check",
   ),
-  given(`EARLIER_DEB=${LAST_DEB}`, inLab("watchdog-upgrade", "watchdog-life local upgrade")),
+  // The last release without leases.
+  given(
+    `EARLIER_DEB=${debIn(released("0.4.0"))}`,
+    inLab("watchdog-upgrade", "watchdog-life local upgrade"),
+  ),
   given(`EARLIER_DEB=${LAST_DEB}`, inLab("database-upgrade", "database-life local upgrade")),
   ...["database-faults", "database-life", "galera", "openstack"].map(ours),
   inLab("own-application", "own-application local stays-behind no-data container timer"),

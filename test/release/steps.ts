@@ -43,10 +43,13 @@ export const libraries = (...names: string[]): Need[] =>
 export const FIRST_SEED = "$((16#$(git rev-parse HEAD | cut -c1-7)))";
 
 /** The folder dist of a release, which is built at its first use. */
-const released = (version: string): string =>
+export const released = (version: string): string =>
   `$(dirname "$(bun -e 'console.log(await require("./test/upgrade/packages.ts").releasedPackage("${version}"))')")/..`;
 const VERSIONS = [...RELEASES.keys()];
 export const LAST_RELEASE = released(VERSIONS[0]!);
+export const debIn = (dist: string): string =>
+  `$(echo ${dist}/packages/muster_*_$(dpkg --print-architecture).deb)`;
+export const LAST_DEB = debIn(LAST_RELEASE);
 export const ORIGINALS_ROOT = `$(test/lab/machines/lab rootfs originals ${ORIGINALS})`;
 /** The packages have their own folder, because `npm test` builds dist again while the machines run. */
 export const PACKAGED = '"$STEP_FOLDER"/dist';
@@ -138,10 +141,7 @@ const OF_PACKAGES: Step[] = [
     command: `env -u LAB_DEB RELEASE=${version} NEW_DEB=${PACKAGE} npm run --silent lab -- upgrade local`,
     needs: [unusable],
   })),
-  inLab(
-    "mixed-versions",
-    `rolling upgrade ${LAST_RELEASE}/packages/muster_*_$(dpkg --print-architecture).deb`,
-  ),
+  inLab("mixed-versions", `rolling upgrade ${LAST_DEB}`),
   {
     name: "packages",
     command: `RELEASED=${LAST_RELEASE}/packages bun test/lab/packages.ts ${PACKAGED}/packages`,

@@ -6,6 +6,7 @@ import { LAB_DIR } from "../lab/machines.ts";
 
 /** The commit of each release, the last one first. All that they stored must open in this version. */
 export const RELEASES = new Map([
+  ["0.5.0", "9a935c5e"],
   ["0.4.0", "16af2b6c"],
   ["0.3.0", "6d14b8a6"],
   ["0.2.0", "ca55268a"],
@@ -30,7 +31,7 @@ export async function releasedPackage(version?: string): Promise<string> {
   if (debIn(dist) === undefined) {
     mkdirSync(folder, { recursive: true });
     await $`git -C ${ROOT} archive ${commit} | tar -x -C ${folder}`;
-    await $`npm run setup && MUSTER_DIST=${dist} npm run package`.cwd(folder).quiet();
+    await $`npm run setup && MUSTER_DIST=${dist} npm run package -- --native`.cwd(folder).quiet();
   }
   return debIn(dist)!;
 }
