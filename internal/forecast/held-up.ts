@@ -39,12 +39,12 @@ export function holdUps(working: WorkingSet): (resource: Resource) => HoldUp | n
   const slow = [...working.resourcesById.values()].flatMap((each) => slowOf(working, each));
   if (slow.length === 0) return () => null;
   const ties = new Ties(working);
-  const due = Map.groupBy(working.actions.filter(isDue), ({ resource }) => ties.setOf(resource!));
+  const due = Map.groupBy(working.actions.filter(isDueChange), ({ resource }) => ties.setOf(resource!));
   const waitsForAll = !working.properties.get("independent-recovery");
   const ofNode = heldUpByNode(working, slow);
   return (resource) => {
     const isSlowItself = slow.some((each) => each.resource === resource);
-    if (isSlowItself || !resource.actions.some(isDue)) return null;
+    if (isSlowItself || !resource.actions.some(isDueChange)) return null;
     const set = ties.setOf(resource);
     const within = (members: Resource[]): SlowOperation | undefined =>
       slow.find((each) => ties.setOf(each.resource) === members);
@@ -65,8 +65,8 @@ export function holdUps(working: WorkingSet): (resource: Resource) => HoldUp | n
 /** The fencing of a node that lives waits for the operations there. That of the DC, or the recovery of a guest, waits for all. */
 function heldUpByNode({ actions }: WorkingSet, slow: SlowOperation[]): HoldUp | null {
   for (const action of actions) {
-    const { task, node, resource, optional, runnable } = action;
-    if (optional || !runnable || node === null || resource?.isConnection) continue;
+    const { task, node, resource, isDue } = action;
+    if (!isDue || node === null || resource?.isConnection) continue;
     const isFencing = task === "stonith" && node.unclean;
     const waitsForAll = concernsRemoteNode(action) || (isFencing && node.isDc);
     const first = slow.find((each) => waitsForAll || (isFencing && each.node === node));
@@ -80,8 +80,8 @@ function holdUp({ resource, task, node }: SlowOperation, ties: Tie[] | null): Ho
   return { resource: serviceName(resource), task, node: node.name, ties };
 }
 
-function isDue({ resource, task, optional, runnable }: Action): boolean {
-  return resource !== null && CHANGING.test(task) && runnable && !optional;
+function isDueChange({ resource, task, isDue }: Action): boolean {
+  return resource !== null && CHANGING.test(task) && isDue;
 }
 
 /** After a join, the history shows a stop or demotion under way only as a mark on the operation before it. */

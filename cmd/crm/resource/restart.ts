@@ -152,10 +152,7 @@ function isAtRest({ working }: ResourceCall, id: string): boolean {
     .filter(({ xml }) => xml.id === id)
     .flatMap((resource) => ties.setOf(resource))
     .flatMap(primitivesOf)
-    .every(
-      ({ pendingTask, actions }) =>
-        !pendingTask && actions.every(({ optional, runnable }) => optional || !runnable),
-    );
+    .every(({ pendingTask, actions }) => !pendingTask && !actions.some(({ isDue }) => isDue));
 }
 
 /** Sets target-role, also where a member has its own; the function returned puts back what was. */

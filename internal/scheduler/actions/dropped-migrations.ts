@@ -41,8 +41,8 @@ export function startAfterReconnection(ws: WorkingSet): void {
   }
 }
 
-function isDueStart({ task, optional, runnable }: Action): boolean {
-  return task === "start" && !optional && runnable;
+function isDueStart({ task, isDue }: Action): boolean {
+  return task === "start" && isDue;
 }
 
 function unlink(first: Action, then: Action): void {

@@ -28,5 +28,5 @@ function optionalRoleChanges({ resource }: Action): Action[] {
 function isRestartedPromotion({ task, runnable, resource }: Action): boolean {
   if (task !== "promote" || !runnable || resource?.isPrimitive !== true) return false;
   if (resource.currentRole !== Role.promoted || resource.nextRole !== Role.promoted) return false;
-  return resource.actions.some((each) => each.task === "demote" && !each.optional && each.runnable);
+  return resource.actions.some((each) => each.task === "demote" && each.isDue);
 }

@@ -70,6 +70,11 @@ export class Action {
     return (this.flags & A.runnable) !== 0;
   }
 
+  /** The cluster is going to carry it out: it is needed, and nothing blocks it. */
+  get isDue(): boolean {
+    return this.runnable && !this.optional;
+  }
+
   get pseudo(): boolean {
     return (this.flags & A.pseudo) !== 0;
   }
