@@ -85,7 +85,7 @@ function leaveOut(document: Document, resources: unknown[]): void {
       typeof place === "number" && isUnused(value) ? visit.REMOVE : undefined,
     Map: (place, constraint) =>
       typeof place === "number" &&
-      ["resource", "first"].some((key) => isUnused(constraint.get(key)))
+      ["resource", "first", "then"].some((key) => isUnused(constraint.get(key)))
         ? visit.REMOVE
         : undefined,
   });

@@ -159,12 +159,12 @@ async function restores(): Promise<void> {
   init(NODES);
   for (const node of NODES) createDatabase(node);
   configureArchive();
-  setUpByGuide(NODES);
+  setUpByGuide(NODES, [VIP, READERS]);
   await inSync(NODES, LIMIT_S);
   backUp();
   const first = primaryOf(NODES)!;
   const [primary, away] = NODES.filter((node) => node !== first) as [string, string];
-  must(first, `pcs resource move postgres-clone ${primary} --promoted`);
+  must(first, commandsOf("Switch over")[0]!.replace("node2", primary));
   await catchUpFromArchive(primary, away);
   sql(primary, "create table precious as select 7 n");
   const moment = sql(primary, "select now()").out.trim();

@@ -193,7 +193,7 @@ test.each(["web-service", "postgresql", "galera", "openstack"])("%s.yaml is fill
   if (!filled.ok) throw new Error(filled.error);
   expect(filled.value).toStartWith("# ");
   expect(filled.value).not.toMatch(
-    /node\d|192\.0\.2|203\.0|stonith|IPMI|nginx|address-(api|internal)|migration-threshold/,
+    /node\d|192\.0\.2|203\.0|stonith|IPMI|nginx|address-(api|internal)|reader-address|migration-threshold/,
   );
   expect(JSON.stringify(parse(filled.value))).toContain('{"ip":"10.1.1.1","cidr_netmask":16}');
 });
