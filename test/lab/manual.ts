@@ -72,8 +72,8 @@ async function addService(nodes: string[]): Promise<string[]> {
   const last = nodes.at(-1)!;
   const place = machines(["haproxy-address", "web"], ["node3", last]);
   const faults = [
-    ...(await read("with-pcs", place, {
-      sections: /fencing|service/,
+    ...(await read("install", place, {
+      sections: /^(Set up fencing|Add the service)/,
       rules: {
         "pcs stonith create fence-node3": last === "node3" ? {} : { skip: "a pair has no node3" },
         "pcs resource defaults": { before: () => Bun.sleep(12_000).then(() => online(nodes)) },
@@ -104,7 +104,7 @@ async function addService(nodes: string[]): Promise<string[]> {
 async function installGuide(): Promise<string[]> {
   return [
     ...(await prepareMachines(THREE)),
-    ...(await read("with-pcs", machines(), {
+    ...(await read("install", machines(), {
       sections: /^Create/,
       rules: { "pcs host auth": AUTH },
     })),
@@ -117,7 +117,7 @@ async function twoNodesGuide(): Promise<string[]> {
   const place = machines([/(?<=node2 |host=)arbitrator/g, "node3"], ["fence1", "fence-node1"]);
   return [
     ...(await prepareMachines(PAIR)),
-    ...(await read("with-pcs", place, {
+    ...(await read("install", place, {
       sections: /^A pair/,
       rules: { "pcs host auth": AUTH, "pcs qdevice": { nodes: ["node3"] } },
     })),

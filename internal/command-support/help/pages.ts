@@ -35,7 +35,6 @@ import remoteNodes from "../../../packaging/docs/remote-nodes.md" with { type: "
 import remoteReference from "../../../packaging/docs/remote-reference.md" with { type: "text" };
 import ring from "../../../packaging/docs/ring.md" with { type: "text" };
 import sandbox from "../../../packaging/docs/sandbox.md" with { type: "text" };
-import sbd from "../../../packaging/docs/sbd.md" with { type: "text" };
 import security from "../../../packaging/docs/security.md" with { type: "text" };
 import sharedFileSystems from "../../../packaging/docs/shared-file-systems.md" with {
   type: "text",
@@ -44,7 +43,6 @@ import status from "../../../packaging/docs/status.md" with { type: "text" };
 import troubleshooting from "../../../packaging/docs/troubleshooting.md" with { type: "text" };
 import twoNodes from "../../../packaging/docs/two-nodes.md" with { type: "text" };
 import upgrade from "../../../packaging/docs/upgrade.md" with { type: "text" };
-import withPcs from "../../../packaging/docs/with-pcs.md" with { type: "text" };
 
 /** The guides by topic, in the order in which a newcomer needs them. */
 export const GUIDES: Record<string, string> = {
@@ -81,11 +79,9 @@ export const REFERENCE: Record<string, string> = {
   "known-limits": knownLimits,
   measurements,
   commands,
-  "with-pcs": withPcs,
   "cluster-options": clusterOptions,
   "operations-and-fencing": operationsAndFencing,
   ring,
-  sbd,
   "remote-reference": remoteReference,
   packages,
   "files-and-environment": filesAndEnvironment,
@@ -111,7 +107,11 @@ export const ALIASES: Record<string, string> = {
   overview: "commands",
   pgsql: "database",
   remote: "remote-nodes",
-  watchdog: "sbd",
+  watchdog: "fencing#reference-sbd-and-watchdogs",
+  sbd: "fencing#reference-sbd-and-watchdogs",
+  "with-pcs": "install#build-a-cluster-with-pcs",
+  with: "install#build-a-cluster-with-pcs",
+  pcs: "install#build-a-cluster-with-pcs",
   reports: "incident#reference-incident-reports",
   checks: "check#reference-the-findings",
   "config-format": "config-file#reference-the-format-of-the-file",

@@ -93,7 +93,7 @@ test("every topic name of an earlier release still finds a page", () => {
   const names = `api booth cluster cluster-options defaults differences environment fencing files
     files-and-environment foresee incident install machine missing mistakes nodes operate operations
     operations-and-fencing options overview packages remote remote-nodes ring sandbox security
-    upgrade watchdog reports checks config-format api-reference upgrade-earlier remote-limits quorum-device missing older-syntax command-reference platforms routes machine limits command device earlier format older quorum syntax`.split(
+    upgrade watchdog sbd with-pcs reports checks config-format api-reference upgrade-earlier remote-limits quorum-device missing older-syntax command-reference platforms routes machine limits command device earlier format older quorum syntax`.split(
     /\s+/,
   );
   expect(names.filter((name) => pageAbout(name) === undefined)).toEqual([]);
