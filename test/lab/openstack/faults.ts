@@ -38,6 +38,19 @@ async function loseController(verb: "kill" | "cut", { fenced }: Cluster): Promis
   lab("boot", victim);
 }
 
+async function cutAllPower(): Promise<void> {
+  await each("kill", NODES);
+  await each("boot", NODES);
+}
+
+/** The control for `independent-recovery`: the same fault while every recovery waits for all operations. */
+async function withoutIndependence(fault: () => Promise<void>): Promise<void> {
+  must("node1", "pcs property set independent-recovery=false");
+  await fault();
+  await whole();
+  must("node1", "pcs property set independent-recovery=true");
+}
+
 const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
   async "database-killed"() {
     signal(writer(), "KILL", "/run/mysqld/mysqld.pid");
@@ -64,6 +77,7 @@ const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
     await noticed("cinder-volume");
   },
   "power-loss": (cluster) => loseController("kill", cluster),
+  "power-loss-control": (cluster) => withoutIndependence(() => loseController("kill", cluster)),
   cut: (cluster) => loseController("cut", cluster),
   async rolling() {
     // A container that reboots only ends, so this stands in for the firmware.
@@ -80,10 +94,8 @@ const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
     clearInterval(firmware);
     ensure(/has finished/.test(said), said);
   },
-  async "power-cut"() {
-    await each("kill", NODES);
-    await each("boot", NODES);
-  },
+  "power-cut": cutAllPower,
+  "power-cut-control": () => withoutIndependence(cutAllPower),
   /** Only here is a command typed: the one that the status names. */
   async "power-cut-with-one-missing"() {
     await each("kill", NODES);
