@@ -56,13 +56,10 @@ export function colocationCause({ working, resource, node }: Spot, reason: Coloc
     : say("explain.constraint", { constraint: reason.constraint });
   const partner = say("explain.partner", { resource: other.id, by });
   if (reason.wish) {
-    if (apart)
-      return {
-        why: say("explain.kept-apart", { resource: other.id }),
-      };
-    const behind = withDependents(other).map(
-      (part): Lead => ({ resource: part, node, as: "dependent" }),
-    );
+    const dependents = withDependents(other);
+    const rival = apart ? other : keptApartOn(node, dependents);
+    if (rival !== undefined) return { why: say("explain.kept-apart", { resource: rival.id }) };
+    const behind = dependents.map((part): Lead => ({ resource: part, node, as: "dependent" }));
     return { why: because(reason), behind, link: say("explain.goes-where", { partner }) };
   }
   const promoted = colocation?.primaryRole === Role.promoted;
@@ -97,6 +94,14 @@ export function colocationCause({ working, resource, node }: Spot, reason: Coloc
       ? say("explain.nowhere")
       : say("explain.on-nodes", { nodes: nodeList(nodes) });
   return { why: say("explain.must-be-with", { partner, future: future(place) }), ...dependency };
+}
+
+/** A resource that is to run on the node, and that a colocation keeps away from one of these. */
+function keptApartOn(node: Node, resources: Resource[]): Resource | undefined {
+  return resources
+    .flatMap(lineage)
+    .flatMap(({ withThis }) => withThis)
+    .find(({ score, dependent }) => score < 0 && destinations(dependent).includes(node))?.dependent;
 }
 
 /** The primitives of a resource and of all that must be with it, directly or not; nearest first. */

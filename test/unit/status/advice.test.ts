@@ -336,3 +336,13 @@ test.each([
   const danger = /node3 is powered off; otherwise services can run twice.*'pcs quorum unblock'/;
   expect(one?.remarks.filter((remark) => danger.test(remark))).toHaveLength(times);
 });
+
+test("a group that gives way names the resource that is kept apart from it", () => {
+  const cib = paperCluster({
+    resources: group() + service("shop"),
+    constraints: `<rsc_location id="l" rsc="shop" node="node2" score="500"/>
+      <rsc_colocation id="c" rsc="shop" with-rsc="g" score="-INFINITY"/>`,
+  });
+  const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "g", "node2");
+  expect(explanationText(one!).join()).toContain("'shop' prefers this node");
+});
