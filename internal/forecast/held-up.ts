@@ -39,7 +39,9 @@ export function holdUps(working: WorkingSet): (resource: Resource) => HoldUp | n
   const slow = [...working.resourcesById.values()].flatMap((each) => slowOf(working, each));
   if (slow.length === 0) return () => null;
   const ties = new Ties(working);
-  const due = Map.groupBy(working.actions.filter(isDueChange), ({ resource }) => ties.setOf(resource!));
+  const due = Map.groupBy(working.actions.filter(isDueChange), ({ resource }) =>
+    ties.setOf(resource!),
+  );
   const waitsForAll = !working.properties.get("independent-recovery");
   const ofNode = heldUpByNode(working, slow);
   return (resource) => {

@@ -209,15 +209,25 @@ function withoutEngine({ fencing, ring }: Facts, found: Finding): Finding {
   return { ...found, messages: { ...messagesOf(found), next }, next: english(next) };
 }
 
+/** The node's last fencing is a cause, so that an acknowledgement of one absence does not hide the next loss. */
+function ofAbsence(facts: Facts, { name, type }: NodeState): Finding {
+  const found =
+    type === "member"
+      ? withoutEngine(facts, finding("offline", name, ["cluster", "start", name]))
+      : finding("disconnected", name);
+  const fencing = facts.fencing.history.find(
+    ({ target, action, state }) => target === name && action !== "on" && state === "success",
+  );
+  return fencing === undefined ? found : { ...found, causes: [`fenced:${fencing.id}`] };
+}
+
 function ofNode(facts: Facts, node: NodeState): Finding[] {
   const { name, state, type } = node;
   if (state === "online" || type === "bundle") return [];
   // Nobody should end the standby of a node that is half patched.
   if (state === "standby") return facts.rolling?.node === name ? [] : [ofStandby(node)];
   if (state === "maintenance") return [finding(state, name, ["node", "unmaintenance", name])];
-  if (state === "offline" && type !== "member") return [finding("disconnected", name)];
-  if (state === "offline")
-    return [withoutEngine(facts, finding(state, name, ["cluster", "start", name]))];
+  if (state === "offline") return [ofAbsence(facts, node)];
   if (state === "joining") return [withoutEngine(facts, finding(state, name))];
   // Not even an old failure may lead to switching it off: it can be on the side that has the quorum.
   if (node.spared) return [finding("unclean-spared", name)];

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { checkFailures, clusterOf } from "../../../internal/check/mod.ts";
 import { type ClusterCopy, setNodePair, setPair } from "../../../internal/forecast/mod.ts";
-import { judge, setAcknowledgement } from "../../../internal/status/mod.ts";
+import { acknowledgedIn, judge, setAcknowledgement } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { meta, type Paper, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
@@ -195,4 +195,24 @@ test.each([
     { ...ended, state: "failed", completedMs: 1, exitReason: "why", cancelled },
   ];
   expect<readonly string[]>(judge(facts).findings.map(({ id }) => id)).toEqual(ids);
+});
+
+test("an acknowledged absence of a node does not hide its next loss", () => {
+  const facts = madeUpFacts();
+  facts.nodes[0]!.state = "offline";
+  const cib = cibOf({ resources: SHOP });
+  const ids = () => judge({ ...facts, ...acknowledgedIn(cib) }).findings.map(({ id }) => id);
+  for (const id of ["first", "second"]) {
+    const fencing = { id, target: "node1", action: "reboot", client: "", origin: "" };
+    setAcknowledgement(cib, "offline:node1", "", judge(facts).findings);
+    expect(ids()).not.toContain("offline:node1");
+    facts.fencing.history.unshift({
+      ...fencing,
+      delegate: null,
+      state: "success",
+      completedMs: 1,
+      exitReason: null,
+    });
+    expect(ids()).toContain("offline:node1");
+  }
 });
