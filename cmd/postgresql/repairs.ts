@@ -120,12 +120,26 @@ export async function copy(db: Instance, primary: Primary, old: OldData): Promis
   const name = { kept: `data-${stamp}`, displaced: `displaced-${stamp}`, worthless: "outdated" }[
     old
   ];
-  if (namesIn(datadir).length > 0) renameSync(datadir, join(aside, name));
+  if (namesIn(datadir).length > 0) moveData(datadir, join(aside, name));
   else if (existsSync(datadir)) rmdirSync(datadir);
   rmSync(join(aside, "rewind"), { force: true });
   renameSync(fresh, datadir);
   Bun.spawnSync(["sync", aside, dirname(aside)]);
   rmSync(join(aside, "outdated"), { recursive: true, force: true });
+}
+
+/** A folder that came with a container's image cannot be renamed, and is copied. */
+export function moveData(datadir: string, target: string): void {
+  try {
+    renameSync(datadir, target);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EXDEV") throw error;
+    // Without PG_VERSION, what an interrupted removal leaves is no longer taken for a database.
+    const script =
+      'cp -aT "$0" "$1" && sync -f "$1" && rm -f "$0/PG_VERSION" && sync "$0" && rm -r "$0"';
+    const { success, stderr } = Bun.spawnSync(["sh", "-c", script, datadir, target]);
+    if (!success) throw new Failure(complaintIn(stderr.toString()));
+  }
 }
 
 /** Unlike a restored backup, these data have all that the node has ever acknowledged, as soon as the server opens. */

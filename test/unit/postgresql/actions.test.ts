@@ -1,11 +1,11 @@
 /** What the agent does with files and programs, where that needs no server. */
 import { afterAll, expect, spyOn, test } from "bun:test";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { type Instance, readInstance } from "../../../cmd/postgresql/instance.ts";
 import { ask } from "../../../cmd/postgresql/programs.ts";
-import { ensureOwnFolder } from "../../../cmd/postgresql/repairs.ts";
+import { ensureOwnFolder, moveData } from "../../../cmd/postgresql/repairs.ts";
 import { guardedRestore } from "../../../cmd/postgresql/server.ts";
 import { Limits } from "../../../internal/base/mod.ts";
 
@@ -76,5 +76,18 @@ test("the name service has a time limit, and a started instance asks it only onc
   } finally {
     asked.mockRestore();
     for (const name of Object.keys(variables)) delete process.env[name];
+  }
+});
+
+test("old data are set aside even where their folder cannot be renamed", () => {
+  const [old, other] = [join(folder, "old"), mkdtempSync("/dev/shm/postgresql-")];
+  try {
+    mkdirSync(old);
+    for (const name of ["PG_VERSION", "table"]) writeFileSync(join(old, name), "17");
+    moveData(old, join(other, "kept"));
+    expect(readdirSync(join(other, "kept")).sort()).toEqual(["PG_VERSION", "table"]);
+    expect(existsSync(old)).toBe(false);
+  } finally {
+    rmSync(other, { recursive: true });
   }
 });
