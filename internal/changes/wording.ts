@@ -1,7 +1,7 @@
 /** Describes a change of the configuration by what the administrator did: "moved web to node2". */
 
 import { isTrue } from "../base/mod.ts";
-import { isApplyStop, ROLLING_SET } from "../cib/mod.ts";
+import { isApplyStop, writerOf } from "../cib/mod.ts";
 import { type Code, type Message, say } from "../messages/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { constraintSummary } from "./constraints.ts";
@@ -30,7 +30,11 @@ export function isResource({ name }: Element): boolean {
 
 /** False for what only contains settings, for the parts of a constraint, the expiry of an apply's stop, and the progress of a rolling restart. */
 export function isSetting(element: Element): boolean {
-  if (element.parent?.id === ROLLING_SET) return false;
+  if (
+    element.parent?.name === "cluster_property_set" &&
+    writerOf("property", element.get("name") ?? "")
+  )
+    return false;
   if (element.name === "nvpair" || element.parent?.name === "constraints") return true;
   if (isApplyStop(element)) return false;
   return element.id !== "" && !CONTAINERS.test(element.name) && !element.ancestor("constraints");

@@ -109,3 +109,11 @@ test("a large change is cut short", () => {
   expect(texts).toHaveLength(11);
   expect(texts.at(-1)).toBe("and 15 more changes");
 });
+
+test("a property that an agent keeps its records in is nobody's change", () => {
+  const property = (name: string) => ({
+    more: `<crm_config>${pair("cluster_property_set", name, "1")}</crm_config>`,
+  });
+  expect(summary({}, property("postgres-last-promotion"))).toBe("");
+  expect(summary({}, property("batch-limit"))).toContain("batch-limit");
+});
