@@ -5,6 +5,7 @@ import { awaitedSetter, isLost, lineage, primitivesNamed, serviceName } from "..
 import { clauses, joined, type Message, say } from "../messages/mod.ts";
 import {
   type Node,
+  nextTryS,
   primitivesOf,
   type Resource,
   type ScoreReason,
@@ -260,11 +261,11 @@ function failure({ working, resource, node }: Spot, why: Message, anywhere: bool
     };
   if (anywhere) return { ...cause, why };
   const startFailures = scoreOf(working, node.attributes.get(`fail-count-${name}#start_0`), 0);
-  if (startFailures >= INFINITY_SCORE && !why.code.startsWith("explain.avoided"))
-    return {
-      ...cause,
-      why: say("explain.start-is-fatal", { failure: withResult(say("explain.start-failed")) }),
-    };
+  if (startFailures >= INFINITY_SCORE && !why.code.startsWith("explain.avoided")) {
+    const failure = withResult(say("explain.start-failed"));
+    const isTriedAgain = nextTryS(working, first.part) > 0;
+    return { ...cause, why: isTriedAgain ? failure : say("explain.start-is-fatal", { failure }) };
+  }
   return {
     ...cause,
     why:

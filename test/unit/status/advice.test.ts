@@ -346,3 +346,21 @@ test("a group that gives way names the resource that is kept apart from it", () 
   const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "g", "node2");
   expect(explanationText(one!).join()).toContain("'shop' prefers this node");
 });
+
+test.each([
+  ["", true],
+  [meta("move-after-failures=3"), false],
+])("a failed start is called final only if it is: %s", (inner, isFinal) => {
+  const cib = paperCluster({
+    resources: service("a", inner),
+    event(copy) {
+      for (const node of ["node1", "node2", "node3"]) {
+        copy.setAttribute(node, "fail-count-a#start_0", "INFINITY");
+        copy.setAttribute(node, "last-failure-a#start_0", String(TIME.nowMs / 1000));
+      }
+      copy.failResource(copy.settle().resourcesById.get("a")!);
+    },
+  });
+  const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "a", null);
+  expect(explanationText(one!).join().includes("is not tried again")).toBe(isFinal);
+});
