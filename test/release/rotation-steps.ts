@@ -15,6 +15,7 @@ import {
   programs,
   released,
   type Step,
+  withOriginals,
 } from "./steps.ts";
 
 /** With the packages that have the originals' names. */
@@ -95,6 +96,7 @@ const OF_OTHER_NODES: Step[] = [
 ];
 
 const BESIDE_ORIGINALS: Step[] = [
+  withOriginals("drop-in", "bun test ./test/conformance/drop-in.test.ts"),
   inLab("agents", "agents reference"),
   ...["ring", "ring-live"].map((name) => given(`MUSTER_BIN=${PACKAGED}/muster`, inLab(name, name))),
   ...["tools", "order", "lifetime"].map((name) =>

@@ -68,7 +68,7 @@ export const BUILD: Step = {
 };
 
 /** Gives the tests all that they would otherwise skip. */
-const withOriginals = (name: string, command: string): Step => ({
+export const withOriginals = (name: string, command: string): Step => ({
   name,
   command: `MUSTER_DEBIAN_ROOT=${ORIGINALS_ROOT} MUSTER_RELEASED=${LAST_RELEASE}/muster MUSTER_RUNAWAY=1 \\
     MUSTER_CLI_FULL=1 ${command}`,
