@@ -27,11 +27,14 @@ resources:
   primary-address:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.54, cidr_netmask: 24}
+    # If this node loses the clients' network, a standby that still has it becomes the primary.
+    meta: {follow-network: true}
 
   # For clients that only read. 'muster example' keeps it if you give a second address.
   reader-address:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.55, cidr_netmask: 24}
+    meta: {follow-network: true}
 
 constraints:
   location:
