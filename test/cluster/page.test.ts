@@ -91,6 +91,7 @@ test.skipIf(chromiumPath === null)(
   () =>
     withCluster({ net: 142 }, async (cluster) => {
       makeServices(cluster);
+      cluster.exec("node1", "pcs", "property", "set", "independent-recovery=true");
       for (const kind of ["no-stickiness", "no-alert", "unchecked"])
         cluster.exec("node1", "muster", "check", "--acknowledge", kind);
       using opened = new DisposableStack();

@@ -512,7 +512,11 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
       return existsSync(hanging);
     });
     writeFileSync(join(db.home(primary), "data/postgresql.auto.conf"), "");
-    for (const node of standbys) db.cluster.sandbox("kill", node);
+    // At the same time: otherwise the second could help to fence the first, which would then boot and bring quorum back.
+    const { muster, dir } = db.cluster;
+    await Promise.all(
+      standbys.map((node) => Bun.$`${muster} sandbox kill --dir ${dir} ${node}`.quiet()),
+    );
     const hasStopped = (): boolean => {
       const { output } = db.cluster.exec(primary, "cibadmin", "--query", "--scope", "status");
       return /id="db_last_0"[^>]* operation="stop"[^>]* rc-code="0"/.test(output);
