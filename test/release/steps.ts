@@ -84,7 +84,6 @@ export const withOriginals = (name: string, command: string): Step => ({
 const ON_THE_HOST: Step[] = [
   { name: "style", command: "npm run --silent check" },
   withOriginals("tests", "env -u MUSTER_SHARED npm test -- --own"),
-  withOriginals("long-tests", "env -u MUSTER_SHARED npm run --silent test:long"),
   { ...withOriginals("recordings", "test/run --recorded"), outsideData: shared },
   {
     name: "older-rings",
@@ -128,8 +127,9 @@ const EXAMPLES: Step[] = [
   inLab("rolling", "rolling"),
 ];
 
-/** These applications keep both cores busy, and miss their timeouts beside the other steps. */
-const HEAVY_EXAMPLES: Step[] = [
+/** These tests and applications keep both cores busy, and miss their timeouts beside the other steps. */
+const HEAVY: Step[] = [
+  withOriginals("long-tests", "env -u MUSTER_SHARED npm run --silent test:long"),
   inLab("galera-failover", "galera local power-loss"),
   inLab("openstack-failover", "openstack local power-loss"),
 ];
@@ -151,4 +151,4 @@ const OF_PACKAGES: Step[] = [
 ];
 
 /** The rounds come one after the other. The queues of a round run beside each other, because steps on machines mostly wait. */
-export const GATE: Step[][][] = [[ON_THE_HOST, EXAMPLES, OF_PACKAGES], [HEAVY_EXAMPLES]];
+export const GATE: Step[][][] = [[ON_THE_HOST, EXAMPLES, OF_PACKAGES], [HEAVY]];
