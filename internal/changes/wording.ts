@@ -28,7 +28,7 @@ export function isResource({ name }: Element): boolean {
   return RESOURCES.has(name);
 }
 
-/** False for what only contains settings, for the parts of a constraint, the expiry of an apply's stop, and the progress of a rolling restart. */
+/** False for what only contains settings, for the parts of a constraint, the expiry of an apply's stop, and a property in which a program keeps its records. */
 export function isSetting(element: Element): boolean {
   if (
     element.parent?.name === "cluster_property_set" &&
