@@ -34,10 +34,7 @@ export function destinations(resource: Resource, role: Role = Role.unknown): Nod
 }
 
 function staysActive({ activeOn, actions }: Resource): boolean {
-  return (
-    activeOn.length > 0 &&
-    !actions.some((each) => each.task === "stop" && each.runnable && !each.optional)
-  );
+  return activeOn.length > 0 && !actions.some((each) => each.task === "stop" && each.isDue);
 }
 
 export function colocationCause({ working, resource, node }: Spot, reason: Colocated): Wording {

@@ -34,8 +34,7 @@ export function withDueStarts(facts: Facts, working: WorkingSet): Facts {
   const holdUpOf = holdUps(decided);
   const due = Map.groupBy(
     decided.actions.filter(
-      ({ task, node, runnable, optional }) =>
-        (task === "start" || task === "promote") && node !== null && runnable && !optional,
+      ({ task, node, isDue }) => (task === "start" || task === "promote") && node !== null && isDue,
     ),
     ({ resource, task }) => `${resource?.xml.id} ${task}`,
   );
