@@ -47,5 +47,5 @@ constraints:
     - {first: postgres-clone, first-action: promote, then: primary-address, then-action: start, symmetrical: false}
     # The address stays until the primary has stopped, so that clients see their connections end.
     - {first: postgres-clone, first-action: demote, then: primary-address, then-action: stop, symmetrical: false}
-    # So the status knows that the readers' address is not missing while you have stopped the database.
+    # The readers' address needs the database. Without this order, 'muster stop' would report the address as lost.
     - {first: postgres-clone, then: reader-address, symmetrical: false}
