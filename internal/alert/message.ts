@@ -78,6 +78,10 @@ function downMs({ fromMs, toMs }: Incident["absences"][number]): number {
   return toMs === null ? Number.MAX_SAFE_INTEGER : toMs - fromMs;
 }
 
+function criticalOf(findings: Finding[]): Finding[] {
+  return gravestFirst(findings).filter(({ severity }) => severity === "critical");
+}
+
 function summaryOf({ kind, node, incidents, worse, over, assessment }: Report): string {
   switch (kind) {
     case "incident": {
@@ -86,7 +90,10 @@ function summaryOf({ kind, node, incidents, worse, over, assessment }: Report): 
       const [longest] = first.absences.toSorted((a, b) => downMs(b) - downMs(a));
       const parts = [first.cause, ...(longest ? [downtimeText(longest)] : [])];
       // A long cause must not push a service that is still down out of the subject.
-      return [...(longest?.toMs === null ? parts.toReversed() : parts), ...more].join("; ");
+      if (longest?.toMs === null) return [...parts.toReversed(), ...more].join("; ");
+      // Nor must a critical fault hide behind an incident that is over.
+      const [grave] = first.messages.cause.code === "ran-twice" ? [] : criticalOf(worse);
+      return [...(grave ? [grave.text] : []), ...parts, ...more].join("; ");
     }
     case "problem":
       return gravestFirst(worse)
@@ -132,13 +139,13 @@ export function bodyOf(report: Report): string {
         "",
       ]),
     ...labelled("More", hidden > 0 ? [`${hidden} further incidents`] : []),
-    ...(kind === "problem" ? worse.slice(0, MOST_INCIDENTS) : []).flatMap(
-      ({ text, detail, next, fix }) => [
+    ...(kind === "problem" ? worse : criticalOf(worse))
+      .slice(0, MOST_INCIDENTS)
+      .flatMap(({ text, detail, next, fix }) => [
         ...labelled("New", [detail === "" ? text : `${text} (${detail})`]),
         ...labelled("To do", [next, fix].filter(Boolean)),
         "",
-      ],
-    ),
+      ]),
     ...reasons.flatMap(({ why, remedy }) => [
       ...labelled("Why", why),
       ...labelled("To do", remedy),

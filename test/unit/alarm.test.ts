@@ -1,6 +1,6 @@
 /** The verdict, and which of its changes the alert reports. */
 import { expect, test } from "bun:test";
-import { subjectOf } from "../../internal/alert/message.ts";
+import { bodyOf, subjectOf } from "../../internal/alert/message.ts";
 import { alarmOf, bestAccount, reportOf } from "../../internal/alert/mod.ts";
 import { type Finding, finding, judge, noFacts } from "../../internal/status/mod.ts";
 import { headline } from "../../internal/web/summary.ts";
@@ -222,6 +222,19 @@ test("the subject names the gravest incident and its longest outage", () => {
   expect(subject(incident("open", "failure", null), incident("twice", "ran-twice"))).toStartWith(
     "[] twice;",
   );
+});
+
+test("a critical fault does not hide behind an incident that is over", () => {
+  const grave = { ...finding("commits-wait", "db"), next: "start a standby" };
+  const report = (worse: Finding[], ...incidents: never[]) =>
+    reportOf("incident", judge(FACTS, worse), { incidents, worse, over: [] }, 0);
+  const hidden = report([OFFLINE, grave], incident("short", "failure", 900));
+  expect(subjectOf(hidden)).toStartWith(`[] ${grave.text}; short; s0 was down`);
+  expect(bodyOf(hidden)).toContain(`New:    ${grave.text}\nTo do:  start a standby`);
+  expect(bodyOf(hidden)).not.toContain(`New:    ${OFFLINE.text}`);
+  const open = report([grave], incident("open", "failure", null));
+  expect(subjectOf(open)).toBe("[] s0 is still down; open");
+  expect(bodyOf(open)).toContain(`New:    ${grave.text}`);
 });
 
 test("of the accounts of a reset, the fullest is told once, and a silent node is asked again", () => {
