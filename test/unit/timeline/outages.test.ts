@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { printXml } from "../../../internal/xml/mod.ts";
 import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";
-import { absences, BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
+import { absences, BEGIN_MS, operation, records, type Said, stored, timeline } from "./records.ts";
 
 const started = [operation(1, "db_start_0", "b"), operation(2, "web_start_0", "a")];
 const lost: Said[] = [
@@ -173,6 +173,25 @@ test("a node's health is named as the cause", () => {
   expect(told.outages[0]?.remedy[0]).toContain(
     "set #health-cpu by hand, check what that attribute measures on node1",
   );
+});
+
+test("a move is not blamed on the promotion score of another resource", () => {
+  const input = (s: number, standby: string) => {
+    const cib = paperCluster({
+      resources: service("web"),
+      event: (copy) => copy.setAttribute("node1", "standby", standby),
+    });
+    return { file: `pe-input-${s}.zst`, savedMs: BEGIN_MS + s * 1000, xml: printXml(cib) };
+  };
+  const { events } = stored("node1", [
+    [20, { kind: "attribute-changed", node: "node1", name: "master-db", from: "1000", to: "-1" }],
+  ]);
+  const told = timeline({
+    ...records("node1", [operation(22, "web_stop_0", "node1", "began")]),
+    inputs: [input(1, "off"), input(21, "on")],
+    events,
+  });
+  expect(told.outages[0]?.cause).toBe("standby on node1 went from off to on");
 });
 
 test.each(["box-podman-0", "box-0", "box-ip-10.0.0.1", "guest"])(
