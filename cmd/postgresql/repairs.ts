@@ -64,10 +64,18 @@ export function makeFolder({ owner }: Instance, folder: string): void {
   if (!success) throw new Failure(complaintIn(stderr.toString()));
 }
 
+/** A finished copy takes the place of the data by a rename. */
+export function ensureOneFileSystem({ datadir, aside }: Instance): void {
+  if (statSync(aside).dev !== statSync(dirname(datadir)).dev)
+    throw new Failure(
+      `${aside} is on another file system than ${dirname(datadir)}; make it an ordinary folder there`,
+    );
+}
+
 export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise<void> {
   const { datadir, aside } = db;
   ensureOwnFolder(db);
-  for (const left of ["copy", "outdated"])
+  for (const left of ["copy", "outdated", "moving"])
     rmSync(join(aside, left), { recursive: true, force: true });
   if (existsSync(datadir) && Bun.spawnSync(["mountpoint", "-q", datadir]).success)
     throw new Failure(`${datadir} is a mount point; put the data into a folder below it`);
@@ -79,6 +87,7 @@ export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise
     ),
   );
   makeFolder(db, aside);
+  ensureOneFileSystem(db);
   const { bavail, bsize } = statfsSync(aside);
   const free = Math.floor((bavail * bsize) / MEBIBYTE);
   if (free <= size * 1.1 + 64)
@@ -134,10 +143,11 @@ export function moveData(datadir: string, target: string): void {
     renameSync(datadir, target);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EXDEV") throw error;
-    // Without PG_VERSION, what an interrupted removal leaves is no longer taken for a database.
-    const script =
-      'cp -aT "$0" "$1" && sync -f "$1" && rm -f "$0/PG_VERSION" && sync "$0" && rm -r "$0"';
-    const { success, stderr } = Bun.spawnSync(["sh", "-c", script, datadir, target]);
+    // Only a complete copy gets its name. Without PG_VERSION, what an interrupted removal leaves is no longer taken for a database.
+    const script = `cp -aT "$0" "$2" && sync -f "$2" && mv -T "$2" "$1" && sync -f "$1" &&
+      rm -f "$0/PG_VERSION" && sync "$0" && rm -r "$0"`;
+    const moving = join(dirname(target), "moving");
+    const { success, stderr } = Bun.spawnSync(["sh", "-c", script, datadir, target, moving]);
     if (!success) throw new Failure(complaintIn(stderr.toString()));
   }
 }

@@ -5,7 +5,7 @@ import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { type Instance, readInstance } from "../../../cmd/postgresql/instance.ts";
 import { ask } from "../../../cmd/postgresql/programs.ts";
-import { ensureOwnFolder, moveData } from "../../../cmd/postgresql/repairs.ts";
+import { ensureOneFileSystem, ensureOwnFolder, moveData } from "../../../cmd/postgresql/repairs.ts";
 import { guardedRestore } from "../../../cmd/postgresql/server.ts";
 import { Limits } from "../../../internal/base/mod.ts";
 
@@ -90,4 +90,26 @@ test("old data are set aside even where their folder cannot be renamed", () => {
   } finally {
     rmSync(other, { recursive: true });
   }
+});
+
+test("a copy of old data that breaks off does not get the name of a complete one", () => {
+  const [old, other] = [join(folder, "whole"), mkdtempSync("/dev/shm/postgresql-")];
+  try {
+    mkdirSync(old);
+    for (const name of ["PG_VERSION", "table"]) writeFileSync(join(old, name), "17");
+    // The file cannot replace a folder, so the copy fails after it has begun.
+    mkdirSync(join(other, "moving/table"), { recursive: true });
+    expect(() => moveData(old, join(other, "kept"))).toThrow("table");
+    expect(readdirSync(other)).toEqual(["moving"]);
+    expect(readdirSync(old).sort()).toEqual(["PG_VERSION", "table"]);
+  } finally {
+    rmSync(other, { recursive: true });
+  }
+});
+
+test("no copy begins on another file system, from where it could not replace the data", () => {
+  const at = (aside: string) => () =>
+    ensureOneFileSystem({ datadir: join(folder, "main"), aside } as Instance);
+  expect(at("/dev/shm")).toThrow("is on another file system");
+  expect(at(folder)).not.toThrow();
 });
