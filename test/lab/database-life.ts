@@ -27,6 +27,8 @@ import { install, lab, labAsync, must, on, until } from "./machines.ts";
 import { VIP } from "./services.ts";
 
 const LIMIT_S = 240;
+/** A switch that has begun is completed, even if its cause has ended. */
+const SWITCH_S = 20;
 const READERS = "10.77.0.101";
 const DATA = "/var/lib/postgresql/17/main";
 
@@ -318,6 +320,52 @@ async function longCopy(client: Client): Promise<void> {
   await ensureNoLoss(client, NODES);
 }
 
+/** The clients' network fails under load, with `follow-network` and without it. The ring keeps its second link. */
+async function networks(): Promise<string> {
+  init(NODES);
+  for (const node of NODES) createDatabase(node);
+  configureArchive();
+  setUpByGuide(NODES);
+  await inSync(NODES, LIMIT_S);
+  backUp();
+  const client = await Client.start(primaryOf(NODES)!, [VIP]);
+  await startApplication();
+  const outageS = async (nodes: string[], seconds: number): Promise<number> => {
+    const fromS = Date.now() / 1000;
+    for (const node of nodes) lab("unplug", node, "0");
+    await Bun.sleep(seconds * 1000);
+    for (const node of nodes) lab("plug", node, "0");
+    for (const node of NODES) speedUp(node);
+    await client.writes(LIMIT_S);
+    await ensureNoLoss(client, NODES);
+    return client.outageS(fromS);
+  };
+  const faults: Record<string, (primary: string) => Promise<number>> = {
+    "the switch restarts for 20 s": () => outageS(NODES, 20),
+    "the primary's cable is out for 10 s": (primary) => outageS([primary], 10),
+    "it is out for 100 s beside a stale standby"(primary) {
+      slowDown(NODES.find((node) => node !== primary)!, 50);
+      writeLog(primary, 12);
+      return outageS([primary], 100);
+    },
+  };
+  for (const [name, fault] of Object.entries(faults)) {
+    const outages = [];
+    for (const follows of [true, false]) {
+      must("node1", `pcs resource meta primary-address follow-network=${follows} --wait`);
+      // A node counts as better only after its network has answered for a while.
+      await Bun.sleep(follows ? 15_000 : 0);
+      outages.push(await fault(primaryOf(NODES)!));
+    }
+    const [followed, control] = outages as [number, number];
+    console.log(`${name}: no write for ${followed.toFixed(0)} s, against ${control.toFixed(0)} s`);
+    ensure(followed <= control + SWITCH_S, "following the network has done worse");
+  }
+  await ensureApplication(client, LIMIT_S);
+  client.stop();
+  return `none of ${client.acknowledged().length} acknowledged writes is lost`;
+}
+
 /** With the paths of the PostgreSQL project's packages for Red Hat, which create no database. */
 async function pair(): Promise<void> {
   const nodes = NODES.slice(0, 2);
@@ -362,6 +410,7 @@ async function pair(): Promise<void> {
 await runChecks({ nodes: 4, bare: true, root: databaseRoot }, [
   { name: "existing", run: existing, spoils: true },
   { name: "restores", run: restores, spoils: true },
+  { name: "networks", run: networks, spoils: true },
   { name: "pair", run: pair, spoils: true },
   { name: "change-over", run: changeOver, spoils: true },
   ...(process.env["EARLIER_DEB"] ? [{ name: "upgrade", run: upgrade, spoils: true }] : []),
