@@ -28,7 +28,7 @@ import { VIP } from "./services.ts";
 
 const LIMIT_S = 240;
 /** A switch that has begun is completed, even if its cause has ended. */
-const SWITCH_S = 20;
+const SWITCH_S = 10;
 const READERS = "10.77.0.101";
 const DATA = "/var/lib/postgresql/17/main";
 
@@ -322,7 +322,7 @@ async function longCopy(client: Client): Promise<void> {
 
 /** The clients' network fails under load, with `follow-network` and without it. The ring keeps its second link. */
 async function networks(): Promise<string> {
-  init(NODES);
+  init(NODES.map((node, at) => `${node}=${addressOf(node)},10.77.1.1${at + 1}`));
   for (const node of NODES) createDatabase(node);
   configureArchive();
   setUpByGuide(NODES);
