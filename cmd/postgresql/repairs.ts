@@ -64,9 +64,13 @@ export function makeFolder({ owner }: Instance, folder: string): void {
   if (!success) throw new Failure(complaintIn(stderr.toString()));
 }
 
+function isMountPoint(folder: string): boolean {
+  return existsSync(folder) && Bun.spawnSync(["mountpoint", "-q", folder]).success;
+}
+
 /** A finished copy takes the place of the data by a rename. */
 export function ensureOneFileSystem({ datadir, aside }: Instance): void {
-  if (statSync(aside).dev !== statSync(dirname(datadir)).dev)
+  if (isMountPoint(aside) || statSync(aside).dev !== statSync(dirname(datadir)).dev)
     throw new Failure(
       `${aside} is on another file system than ${dirname(datadir)}; make it an ordinary folder there`,
     );
@@ -77,7 +81,7 @@ export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise
   ensureOwnFolder(db);
   for (const left of ["copy", "outdated", "moving"])
     rmSync(join(aside, left), { recursive: true, force: true });
-  if (existsSync(datadir) && Bun.spawnSync(["mountpoint", "-q", datadir]).success)
+  if (isMountPoint(datadir))
     throw new Failure(`${datadir} is a mount point; put the data into a folder below it`);
   const size = Number(
     await askPrimary(
