@@ -16,8 +16,9 @@ import {
   WORKER_ACTION,
 } from "./processes.ts";
 import { program } from "./programs.ts";
-import { beforeDemotion, beforePromotion, demote, promote, withdraw } from "./promotion.ts";
+import { beforePromotion, demote, promote, withdraw } from "./promotion.ts";
 import { rejoin } from "./rejoin.ts";
+import { beforeDemotion } from "./senders.ts";
 import { publishRemarks } from "./survey.ts";
 
 /** A start waits this long for a first position, so that the cluster can choose among all nodes at once. */

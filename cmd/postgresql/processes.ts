@@ -76,12 +76,16 @@ function serverProcesses(db: Instance): number[] {
   return allProcesses().filter((pid) => isServerProcess(db, pid) || isOurPostmaster(pid));
 }
 
+export async function lacksQuorum(): Promise<boolean> {
+  const info = await callEngine("info", {}, { timeoutMs: 1_000 });
+  return info.ok && !info.value.quorate;
+}
+
 /** An orderly stop waits for the archive, which a node without quorum can seldom reach. */
 async function endsInOrder(hasEnded: () => boolean, patienceMs: number): Promise<boolean> {
   for (let leftMs = patienceMs; leftMs > 0; leftMs -= WITHOUT_QUORUM_MS) {
     if (await until(hasEnded, Math.min(leftMs, WITHOUT_QUORUM_MS))) return true;
-    const info = await callEngine("info", {}, { timeoutMs: 1_000 });
-    if (info.ok && !info.value.quorate) break;
+    if (await lacksQuorum()) break;
   }
   return false;
 }

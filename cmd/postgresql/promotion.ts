@@ -12,7 +12,7 @@ import {
   promotionText,
   recordOfPromotion,
 } from "../../internal/postgresql/mod.ts";
-import { createRole, ROLE } from "./access.ts";
+import { createRole } from "./access.ts";
 import {
   forgetPermanent,
   isOrdered,
@@ -29,7 +29,7 @@ import { readControl, skipTimelinesBefore, timelineName, writeMark } from "./dat
 import { Failure, hasNote, type Instance, note, noted, notified } from "./instance.ts";
 import { positionsOf, readProgress, readSituation } from "./position.ts";
 import { isRunning, startRejoining, stopRejoining, stopServer, until } from "./processes.ts";
-import { literal, must, program, run, sql } from "./programs.ts";
+import { must, program, run, sql } from "./programs.ts";
 import { expectPromotion } from "./rejoin.ts";
 import { resumePrimary } from "./server.ts";
 import { changeSettings } from "./settings.ts";
@@ -37,7 +37,6 @@ import { prepareSlots } from "./slots.ts";
 
 const VOTING_MS = 5_000;
 const ARCHIVE_MS = 3_000;
-const FAR_BEHIND_BYTES = 16 * 2 ** 20;
 
 /**
  * Every instance runs this when no primary is left. If the cluster has chosen the wrong node, that changes the promotion scores,
@@ -179,20 +178,6 @@ async function prepareToResume(db: Instance): Promise<void> {
     );
   }
   await forgetPermanent(`${db.id}-promote`, null);
-}
-
-/** After this, the shutdown has little to write, and does not wait for a standby that is gone or far behind. */
-export async function beforeDemotion(db: Instance): Promise<void> {
-  if (!hasNote(db, "promoted")) return;
-  const active = notified("active").map(literal);
-  await sql(
-    db,
-    "checkpoint",
-    `select pg_terminate_backend(pid) from pg_stat_replication
-      where application_name <> ${literal(notified("promote")[0] ?? "")} and pid <> pg_backend_pid()
-      and (flush_lsn < (select max(flush_lsn) from pg_stat_replication where usename = '${ROLE}') - ${FAR_BEHIND_BYTES}
-        or usename = '${ROLE}' and application_name <> all (array[${active.join(", ")}]::text[]))`,
-  );
 }
 
 /** PostgreSQL cannot be demoted, only stopped. It starts again in the background, so that the next primary need not wait for that. */
