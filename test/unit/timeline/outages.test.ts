@@ -183,7 +183,7 @@ test("a move is not blamed on the promotion score of another resource", () => {
     });
     return { file: `pe-input-${s}.zst`, savedMs: BEGIN_MS + s * 1000, xml: printXml(cib) };
   };
-  const { events } = stored("node1", [
+  const { events = [] } = stored("node1", [
     [20, { kind: "attribute-changed", node: "node1", name: "master-db", from: "1000", to: "-1" }],
   ]);
   const told = timeline({
