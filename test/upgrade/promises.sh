@@ -402,7 +402,8 @@ second_run() {
 for run in first second; do muster sandbox up --nodes 1 --net $NET --port $PORT >&2 && muster sandbox exec node1 -- pcs resource create hello ocf:pacemaker:Dummy; echo $run $?; muster sandbox kill node1 >&2; done; muster sandbox down >&2
 END
 }
-power_off() { for node in node1 node2 node3; do "$(dist "$1")/muster" sandbox kill $node >/dev/null; done; }
+# node1 comes twice, because the others may have fenced it, and so powered it on again.
+power_off() { for node in node1 node2 node3 node1; do "$(dist "$1")/muster" sandbox kill $node >/dev/null; done; }
 
 # ---- the earlier release stores everything ---------------------------------------------------------
 has surface && { surface old & surface new; wait; }

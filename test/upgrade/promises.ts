@@ -193,7 +193,8 @@ function report(what: string, old: Answer, now: Answer): void {
   if (found.length > 0) process.exitCode = 1;
 }
 
-const POWER_OFF = `unset MUSTER_ROOT; for node in node1 node2 arbitrator; do muster sandbox kill $node; done`;
+// The arbitrator goes first. With its vote, the second node would fence the first, and so power it on again.
+const POWER_OFF = `unset MUSTER_ROOT; for node in arbitrator node1 node2; do muster sandbox kill $node; done`;
 try {
   await store();
   const before = await answers(OLD);
