@@ -101,12 +101,12 @@ class Reader {
   #counts(): { least: number; most: number } {
     const end = this.#chars.indexOf("}", this.#at);
     const text = end < 0 ? "" : this.#chars.slice(this.#at, end).join("");
-    const match = /^(\d*)(,?)(\d*)$/.exec(text);
+    const match = /^(\d*)(?:,(\d*))?$/.exec(text);
     if (match === null || text === "")
       throw new Invalid("the braces do not contain a repeat count");
     this.#at = end + 1;
     const least = Number(match[1]);
-    const most = match[2] === "" ? least : match[3] === "" ? Infinity : Number(match[3]);
+    const most = match[2] === undefined ? least : match[2] === "" ? Infinity : Number(match[2]);
     if (least > most) throw new Invalid("the minimum count is greater than the maximum");
     if (least > MOST_REPEATS || (most > MOST_REPEATS && most !== Infinity)) {
       throw new Invalid(`counts over ${MOST_REPEATS} are not possible`);

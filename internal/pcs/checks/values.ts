@@ -79,7 +79,7 @@ export const version: ValueRule = {
 };
 
 export const floatingPoint: ValueRule = {
-  test: (value) => /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value),
+  test: (value) => /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i.test(value),
   allowed: "a floating-point number",
 };
 

@@ -71,3 +71,8 @@ test("repetitions piled up, and names that every object has, are refused", () =>
 test("nothing, repeated beyond counting, is nothing", () => {
   expect(match("^a{0}{32767}{32767}{32767}b", "b")).not.toBeNull();
 });
+
+// Reading these digits in every possible way would take hours, so the test would not end.
+test("a million digits in braces are refused without backtracking", () => {
+  expect(PosixPattern.compile(`a{${"2".repeat(1_000_000)}x}`).ok).toBe(false);
+});
