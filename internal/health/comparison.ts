@@ -55,6 +55,8 @@ export class Comparison {
   peerFailedMs = -Infinity;
   /** The check has failed on some node, and has passed on none since. */
   isOutage = false;
+  /** By the reports that have arrived, another node is the better place. */
+  seemsWorse = false;
   readonly #self: string;
   readonly #settleMs: number;
   #seen = new Map<string, Seen>();
@@ -99,11 +101,15 @@ export class Comparison {
     return Math.min(...better.map(({ rankMs }) => rankMs + this.steadyMs));
   }
 
-  /** Whether this node should be avoided, because another is known to be the better place. */
-  hasBetterPeer(own: Report, time: Deadlines): boolean {
-    this.#hasBetterPeer = this.#hasBetterPeer
+  /**
+   * Whether this node should be avoided, because another is known to be the better place. That does not begin
+   * while the reports of the others may be out of date.
+   */
+  hasBetterPeer(own: Report, time: Deadlines, areReportsCurrent = true): boolean {
+    this.seemsWorse = this.#hasBetterPeer
       ? this.#isStillOutdone(own)
       : time.reached(this.#outdoneAtMs(own));
+    this.#hasBetterPeer = this.seemsWorse && (this.#hasBetterPeer || areReportsCurrent);
     return this.#hasBetterPeer;
   }
 

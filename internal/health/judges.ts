@@ -32,12 +32,14 @@ export interface Judgement {
 
 /** Every node checks the network of an address, so the nodes can be compared. */
 export class NetworkJudge {
+  readonly #self: string;
   readonly #comparison: Comparison;
   #report: Report = { state: "doubtful" };
   /** When the network last came back, in seconds since 1970. */
   #since: number | undefined;
 
   constructor(self: string) {
+    this.#self = self;
     this.#comparison = new Comparison(self, 0);
   }
 
@@ -56,8 +58,12 @@ export class NetworkJudge {
     const time = new Deadlines(now.monotonicMs);
     const report = this.#report;
     this.#comparison.update(reports, now.monotonicMs);
-    const avoid = this.#comparison.hasBetterPeer(report, time);
-    return { report, avoid, fails: false, dueMs: time.dueMs };
+    // A lost network can stall the ring, and the node that has the token then hears only itself. It can send
+    // a second report only after the token has gone round, so the others' reports arrive before that one.
+    const hasComeRound = reports.get(this.#self)?.isRepeated === true;
+    const avoid = this.#comparison.hasBetterPeer(report, time, hasComeRound);
+    const told = this.#comparison.seemsWorse ? { ...report, isRepeated: true } : report;
+    return { report: told, avoid, fails: false, dueMs: time.dueMs };
   }
 }
 

@@ -29,12 +29,15 @@ export interface Report extends Outlook {
   miss?: Miss | undefined;
   /** The node's own address on the network, which the other nodes ask for. */
   address?: string | undefined;
+  /** The node sends its report a second time before it asks to be avoided. */
+  isRepeated?: boolean;
   /** A good answer has just come, after the timeout. This is not published. */
   isLate?: boolean;
 }
 
 /** As in `failing miss=status detail=503`. */
-export function printReport({ state, miss, address, spared, since, restartAt }: Report): string {
+export function printReport(report: Report): string {
+  const { state, miss, address, spared, since, restartAt, isRepeated } = report;
   const pairs = Object.entries({
     miss: miss?.code,
     detail: miss?.detail,
@@ -42,6 +45,7 @@ export function printReport({ state, miss, address, spared, since, restartAt }: 
     spared,
     since,
     restartAt,
+    repeated: isRepeated,
   });
   return [state, ...pairs.filter(([, value]) => value).map((pair) => pair.join("="))].join(" ");
 }
@@ -58,5 +62,6 @@ export function parseReport(text: string): Report {
     spared: SPARED.find((each) => each === pairs.get("spared")),
     since: Number(pairs.get("since")) || undefined,
     restartAt: Number(pairs.get("restartAt")) || undefined,
+    ...(pairs.has("repeated") && { isRepeated: true }),
   };
 }
