@@ -55,8 +55,6 @@ export class Comparison {
   peerFailedMs = -Infinity;
   /** The check has failed on some node, and has passed on none since. */
   isOutage = false;
-  /** By the reports that have arrived, another node is the better place. */
-  seemsWorse = false;
   readonly #self: string;
   readonly #settleMs: number;
   #seen = new Map<string, Seen>();
@@ -102,18 +100,22 @@ export class Comparison {
   }
 
   /**
-   * Whether this node should be avoided, because another is known to be the better place. That does not begin
-   * while the reports of the others may be out of date.
+   * Whether this node should be avoided because another is known to be the better place, and the report to publish.
+   *
+   * A lost network can stall the ring, and the node that has the token then hears only itself. So a failing node first
+   * sends its report again. That takes a round of the token, which brings the reports of the other nodes.
    */
-  hasBetterPeer(own: Report, time: Deadlines, areReportsCurrent = true): boolean {
-    this.seemsWorse = this.#hasBetterPeer
-      ? this.#isStillOutdone(own)
-      : time.reached(this.#outdoneAtMs(own));
-    this.#hasBetterPeer = this.seemsWorse && (this.#hasBetterPeer || areReportsCurrent);
-    return this.#hasBetterPeer;
+  compare(own: Report, time: Deadlines): { avoid: boolean; report: Report } {
+    const seemsWorse = this.#hasBetterPeer
+      ? this.#isStillWorse(own)
+      : time.reached(this.#worseAtMs(own));
+    const mustRepeat = seemsWorse && own.state === "failing";
+    const isWaiting = mustRepeat && !this.#seen.get(this.#self)?.isRepeated;
+    this.#hasBetterPeer = seemsWorse && (this.#hasBetterPeer || !isWaiting);
+    return { avoid: this.#hasBetterPeer, report: mustRepeat ? { ...own, isRepeated: true } : own };
   }
 
-  #outdoneAtMs(own: Report): number {
+  #worseAtMs(own: Report): number {
     const steadyMs = this.steadyAtMs(own);
     if (own.state === "starting" || own.state === "stopped") return steadyMs;
     // While our own report has not come round the ring, we cannot have heard the others either.
@@ -122,7 +124,7 @@ export class Comparison {
     return Math.max(steadyMs, heard.stateMs + this.#settleMs);
   }
 
-  #isStillOutdone(own: Report): boolean {
+  #isStillWorse(own: Report): boolean {
     if (own.state === "failing" && rankOf(own) === 0) return true;
     return own.state !== "unknown" && this.#better(own).length > 0;
   }

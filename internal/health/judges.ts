@@ -32,14 +32,12 @@ export interface Judgement {
 
 /** Every node checks the network of an address, so the nodes can be compared. */
 export class NetworkJudge {
-  readonly #self: string;
   readonly #comparison: Comparison;
   #report: Report = { state: "doubtful" };
   /** When the network last came back, in seconds since 1970. */
   #since: number | undefined;
 
   constructor(self: string) {
-    this.#self = self;
     this.#comparison = new Comparison(self, 0);
   }
 
@@ -56,14 +54,9 @@ export class NetworkJudge {
 
   judge({ now, reports }: Circumstances): Judgement {
     const time = new Deadlines(now.monotonicMs);
-    const report = this.#report;
     this.#comparison.update(reports, now.monotonicMs);
-    // A lost network can stall the ring, and the node that has the token then hears only itself. It can send
-    // a second report only after the token has gone round, so the others' reports arrive before that one.
-    const hasComeRound = reports.get(this.#self)?.isRepeated === true;
-    const avoid = this.#comparison.hasBetterPeer(report, time, hasComeRound);
-    const told = this.#comparison.seemsWorse ? { ...report, isRepeated: true } : report;
-    return { report: told, avoid, fails: false, dueMs: time.dueMs };
+    const { avoid, report } = this.#comparison.compare(this.#report, time);
+    return { report, avoid, fails: false, dueMs: time.dueMs };
   }
 }
 
@@ -169,9 +162,12 @@ export class ServiceJudge {
     this.#learn(circumstances, time);
     const own = this.#report(time);
     const stays = this.#faultHasFollowed(own);
-    const avoid = this.#isCompared && !stays && this.#comparison.hasBetterPeer(own, time);
+    const { avoid, report } =
+      this.#isCompared && !stays
+        ? this.#comparison.compare(own, time)
+        : { avoid: false, report: own };
     const { fails, ...outlook } = this.#restart(circumstances, stays, time);
-    return { report: { ...own, ...outlook }, avoid, fails, dueMs: time.dueMs };
+    return { report: { ...report, ...outlook }, avoid, fails, dueMs: time.dueMs };
   }
 
   #learn({ now, reports }: Circumstances, time: Deadlines): void {
