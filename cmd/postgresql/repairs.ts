@@ -14,6 +14,8 @@ const STOP_MS = 600_000;
 const QUERY_MS = 120_000;
 const PROGRESS_MS = 3_000;
 const KEPT_OUTPUT = 4_000;
+/** The name of a folder of old data until it has been copied whole. */
+const MOVING = "moving";
 
 /** The primary that the cluster has promoted. */
 export interface Primary {
@@ -79,10 +81,12 @@ export function ensureOneFileSystem({ datadir, aside }: Instance): void {
 export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise<void> {
   const { datadir, aside } = db;
   ensureOwnFolder(db);
-  for (const left of ["copy", "outdated", "moving"])
+  for (const left of ["copy", "outdated", MOVING])
     rmSync(join(aside, left), { recursive: true, force: true });
   if (isMountPoint(datadir))
     throw new Failure(`${datadir} is a mount point; put the data into a folder below it`);
+  makeFolder(db, aside);
+  ensureOneFileSystem(db);
   const size = Number(
     await askPrimary(
       db,
@@ -90,8 +94,6 @@ export async function ensureRoomForCopy(db: Instance, primary: Primary): Promise
       `select sum(pg_database_size(oid))::bigint / ${MEBIBYTE} from pg_database`,
     ),
   );
-  makeFolder(db, aside);
-  ensureOneFileSystem(db);
   const { bavail, bsize } = statfsSync(aside);
   const free = Math.floor((bavail * bsize) / MEBIBYTE);
   if (free <= size * 1.1 + 64)
@@ -150,7 +152,7 @@ export function moveData(datadir: string, target: string): void {
     // Only a complete copy gets its name. Without PG_VERSION, what an interrupted removal leaves is no longer taken for a database.
     const script = `cp -aT "$0" "$2" && sync -f "$2" && mv -T "$2" "$1" && sync -f "$1" &&
       rm -f "$0/PG_VERSION" && sync "$0" && rm -r "$0"`;
-    const moving = join(dirname(target), "moving");
+    const moving = join(dirname(target), MOVING);
     const { success, stderr } = Bun.spawnSync(["sh", "-c", script, datadir, target, moving]);
     if (!success) throw new Failure(complaintIn(stderr.toString()));
   }

@@ -10,6 +10,16 @@ const SILENCE_MS = 3_000;
 const RECONNECTION_MS = 8_000;
 const POLL_MS = 200;
 
+async function hasSender(db: Instance, condition: string): Promise<boolean> {
+  return (await sql(db, `select pid from pg_stat_replication where ${condition}`)) !== "";
+}
+
+/** Tells the senders that meet the condition to end, and whether there were any. */
+async function endSenders(db: Instance, condition: string): Promise<boolean> {
+  const statement = `select pg_terminate_backend(pid) from pg_stat_replication where ${condition}`;
+  return (await sql(db, statement)) !== "";
+}
+
 /** After this, the shutdown has little to write, and does not wait for a standby that is gone or far behind. */
 export async function beforeDemotion(db: Instance): Promise<void> {
   if (!hasNote(db, "promoted")) return;
@@ -18,10 +28,9 @@ export async function beforeDemotion(db: Instance): Promise<void> {
   await sql(db, "checkpoint");
   // If this node stops too, no election can fall back on its log, so the shutdown has to wait for the successor.
   if (successor !== "" && !notified("stop").includes(db.node)) await reachSuccessor(db, successor);
-  await sql(
+  await endSenders(
     db,
-    `select pg_terminate_backend(pid) from pg_stat_replication
-      where application_name <> ${literal(successor)} and pid <> pg_backend_pid()
+    `application_name <> ${literal(successor)} and pid <> pg_backend_pid()
       and (flush_lsn < (select max(flush_lsn) from pg_stat_replication where usename = '${ROLE}') - ${FAR_BEHIND_BYTES}
         or usename = '${ROLE}' and application_name <> all (array[${active.join(", ")}]::text[]))`,
   );
@@ -40,14 +49,13 @@ async function reachSuccessor(db: Instance, successor: string): Promise<void> {
   if (behind === "") return;
   const silent = `${progress} = any (${literal(behind)})`;
   const ofSuccessor = `application_name = ${literal(successor)} and write_lsn is not null`;
-  const finds = async (condition: string, column = "pid"): Promise<boolean> =>
-    (await sql(db, `select ${column} from pg_stat_replication where ${condition}`)) !== "";
   // A node without quorum has no time to wait, and stops its server by force anyway.
   const waitFor = (isSo: () => Promise<boolean>, limitMs: number): Promise<boolean> =>
     until(async () => (await isSo()) || lacksQuorum(), limitMs, POLL_MS);
-  if (await waitFor(async () => !(await finds(`${ofSuccessor} and ${silent}`)), SILENCE_MS)) return;
+  if (await waitFor(async () => !(await hasSender(db, `${ofSuccessor} and ${silent}`)), SILENCE_MS))
+    return;
   // A sender whose socket is full needs a second signal.
   const isBack = async (): Promise<boolean> =>
-    !(await finds(silent, "pg_terminate_backend(pid)")) && finds(ofSuccessor);
+    !(await endSenders(db, silent)) && hasSender(db, ofSuccessor);
   await waitFor(isBack, RECONNECTION_MS);
 }

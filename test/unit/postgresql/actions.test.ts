@@ -1,6 +1,14 @@
 /** What the agent does with files and programs, where that needs no server. */
 import { afterAll, expect, spyOn, test } from "bun:test";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { type Instance, readInstance } from "../../../cmd/postgresql/instance.ts";
@@ -111,5 +119,13 @@ test("no copy begins on another file system, from where it could not replace the
   const at = (aside: string) => () =>
     ensureOneFileSystem({ datadir: join(folder, "main"), aside } as Instance);
   expect(at("/dev/shm")).toThrow("is on another file system");
+  // A link to there is no mount point itself.
+  const elsewhere = mkdtempSync("/dev/shm/postgresql-");
+  try {
+    symlinkSync(elsewhere, join(folder, "link"));
+    expect(at(join(folder, "link"))).toThrow("is on another file system");
+  } finally {
+    rmSync(elsewhere, { recursive: true });
+  }
   expect(at(folder)).not.toThrow();
 });
