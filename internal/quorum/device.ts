@@ -11,7 +11,7 @@ export class DeviceVote {
   casts = false;
   /** It can reach its arbitrator. */
   connected = false;
-  #lapsesMs = Infinity;
+  #expiresMs = Infinity;
   /** Until then a new ring waits for the device's decision; Infinity when none waits. */
   #awaitedUntilMs = Infinity;
 
@@ -29,7 +29,7 @@ export class DeviceVote {
   }
 
   get nextTick(): number {
-    return Math.min(this.#awaitedUntilMs, this.#lapsesMs);
+    return Math.min(this.#awaitedUntilMs, this.#expiresMs);
   }
 
   /** Rings that follow each other before any is counted share one deadline. */
@@ -47,7 +47,7 @@ export class DeviceVote {
   poll(casts: boolean | null, connected: boolean, untilMs: number): void {
     this.alive = true;
     this.connected = connected;
-    this.#lapsesMs = untilMs;
+    this.#expiresMs = untilMs;
     if (casts !== null) this.#awaitedUntilMs = Infinity;
     if (!this.isAwaited) this.casts = casts === true;
   }
@@ -55,8 +55,8 @@ export class DeviceVote {
   tick(nowMs: number): void {
     if (nowMs < this.nextTick) return;
     this.stopWaiting();
-    if (nowMs < this.#lapsesMs) return;
-    this.#lapsesMs = Infinity;
+    if (nowMs < this.#expiresMs) return;
+    this.#expiresMs = Infinity;
     this.alive = false;
     this.casts = false;
     this.connected = false;

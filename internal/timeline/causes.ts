@@ -129,11 +129,9 @@ export class Causes {
 
   #likeliest(causes: Cause[], { resource, node }: Gap): Cause | undefined {
     const ids = this.#facts.places.get(resource)?.ids ?? [resource];
-    const weight = ({ message, isFault, change }: Cause): number => {
+    const weight = ({ message, isFault, change, scoreOf }: Cause): number => {
       // Another resource's promotion score matters only to what is tied to its promoted role, so almost any other cause is likelier.
-      const promotable = /^master-(.+)/.exec(String(message.values["name"]))?.[1];
-      if (message.code === "attribute-changed" && promotable && !ids.includes(promotable))
-        return 0.5;
+      if (scoreOf !== undefined && !ids.includes(scoreOf)) return 0.5;
       const edited = change?.edits.flatMap(({ names }) => names) ?? [];
       const names = (some: string[]): boolean => mentions(message, some) || mentions(edited, some);
       return (

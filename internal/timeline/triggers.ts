@@ -31,6 +31,8 @@ export interface Cause {
   /** What to do about it depends on what came later. */
   failure?: Operation;
   loss?: Loss;
+  /** The resource whose promotion score has changed. */
+  scoreOf?: string | undefined;
 }
 
 /** An agent's change of an attribute is written within this time, also with a dampening. */
@@ -130,7 +132,9 @@ function ofChange(change: Change): Cause {
 }
 
 function ofNews(atMs: number, message: Message, facts: Facts): Cause {
-  return { atMs, message, remedy: newsRemedy(message, facts), isFault: false };
+  const { code, values } = message;
+  const scoreOf = code === "attribute-changed" ? scoredResource(String(values["name"])) : undefined;
+  return { atMs, message, remedy: newsRemedy(message, facts), isFault: false, scoreOf };
 }
 
 function newsRemedy({ code, values }: Message, facts: Facts): Message[] {
@@ -201,6 +205,11 @@ export function ofLine(line: Line, facts: Facts): Cause | null {
   }
 }
 
+/** If the attribute is a promotion score, the resource that it belongs to. */
+function scoredResource(attribute: string): string | undefined {
+  return /^master-(.+)/.exec(attribute)?.[1];
+}
+
 /** An agent sets its attribute when it starts, and deletes it or lowers its promotion score when it stops. */
 function followsOperation(
   { node, name, from, to }: EventOf<"attribute-changed">,
@@ -208,7 +217,9 @@ function followsOperation(
   { operations }: Facts,
 ): boolean {
   const isRoutine =
-    to === null || name.startsWith("master-") || (from === null && !name.startsWith("#health"));
+    to === null ||
+    scoredResource(name) !== undefined ||
+    (from === null && !name.startsWith("#health"));
   return (
     isRoutine &&
     operations.some(
