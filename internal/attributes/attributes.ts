@@ -71,6 +71,9 @@ export class Attributes {
       case "gone":
         if (this.#kept.delete(event.name)) this.#forget(event.name);
         break;
+      case "recorded":
+        this.#removeDeleted(event.node, event.names);
+        break;
       case "writer":
         this.#writerChanged(event.name);
         break;
@@ -169,6 +172,20 @@ export class Attributes {
     for (const { name, node } of entries) this.#note(name, node);
     const found = entries.map(({ name }) => this.#table.attributes.get(name)!);
     this.#write([...new Set(found)].filter((attribute) => !attribute.private));
+  }
+
+  /**
+   * A writer that was on the other side of a split has not seen the deletions that the former writer left unwritten.
+   * A name that no manager knows was put into the CIB by a tool, and stays.
+   */
+  #removeDeleted(node: string, names: string[]): void {
+    const underWay = [...this.#writing.values()].flat().filter((each) => each.node === node);
+    const deleted = names
+      .flatMap((name) => this.#table.attributes.get(name) ?? [])
+      .filter(
+        ({ name, values }) => !values.has(node) && !underWay.some((each) => each.name === name),
+      );
+    this.#changed(deleted.map((attribute) => ({ attribute, node, urgent: false })));
   }
 
   #restore(entries: Entry[]): void {

@@ -29,6 +29,8 @@ export type AttributesEvent =
     }
   /** A node whose engine had died is gone too. */
   | { type: "gone"; name: string }
+  /** The names of the attributes that the CIB has for a node which has just stated its own. */
+  | { type: "recorded"; node: string; names: string[] }
   /** The node that writes to the CIB (the DC). Null while there is none. */
   | { type: "writer"; name: string | null }
   /** Outcome of an effect `write`: false makes the manager try again. */

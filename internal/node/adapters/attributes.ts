@@ -6,6 +6,7 @@ import {
   type AttributesEvent,
   type AttributeValue,
 } from "../../attributes/mod.ts";
+import { statesOf, transientPairsOf } from "../../cib/mod.ts";
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
@@ -72,9 +73,19 @@ export class AttributesAdapter {
     for (const effect of this.#attributes.step(event, nowMs)) {
       effects.emit({ type: "from-attributes", effect });
     }
+    // A new engine removes its node's values from the CIB itself.
+    if (event.type === "message" && event.message.kind === "own" && !event.message.fresh)
+      this.#compareWithCib(event.from);
     if (event.type === "message" && event.message.kind === "change")
       health.attributeChanged(event.message.request);
     else if (["message", "members", "gone"].includes(event.type)) health.review();
+  }
+
+  #compareWithCib(node: string): void {
+    const { cib, leadership } = this.#parts;
+    if (!leadership.isDc) return;
+    const pairs = statesOf(cib, node).flatMap((state) => transientPairsOf(state));
+    this.step({ type: "recorded", node, names: pairs.flatMap((pair) => pair.get("name") ?? []) });
   }
 
   translate(effect: AttributesEffect): void {

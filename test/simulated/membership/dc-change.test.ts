@@ -90,3 +90,23 @@ test("a slow node that the next DC lets go does not leave ahead of its own join"
   cluster.run(30_000);
   expect([slow.engine === null, fenced(cluster)]).toEqual([true, ["node1"]]);
 });
+
+test("an attribute that is deleted just before a DC returns from a split does not stay in the CIB", () => {
+  const cluster = running({ resources: service("s") });
+  const recorded = () => cluster.cib("node3", { operation: "query", scope: "status" }).output;
+  cluster.call("node3", "attributeUpdate", {
+    name: "state",
+    value: "connecting",
+    dampenMs: 10_000,
+  });
+  cluster.run(15_000);
+  cluster.fencing = "fails";
+  cluster.ring.partition([[1], [2, 3]]);
+  cluster.run(15_000);
+  cluster.call("node3", "attributeUpdate", { name: "state", value: null });
+  cluster.run(1_000);
+  expect(recorded()).toContain("connecting");
+  cluster.ring.heal();
+  cluster.run(30_000);
+  expect(recorded()).not.toContain("connecting");
+});
