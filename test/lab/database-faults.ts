@@ -51,11 +51,16 @@ async function setUp(): Promise<Client> {
 }
 
 /** Returns how many acknowledged writes the primary lacks once all nodes replicate again. */
-async function suffer(client: Client, kind: string, number: number): Promise<number> {
+async function suffer(
+  client: Client,
+  kind: string,
+  number: number,
+  draw = random,
+): Promise<number> {
   const [fromS, earlierResets] = [Date.now() / 1000, resets().length];
   const primary = primaryOf(NODES)!;
   const standbys = shuffled(NODES.filter((node) => node !== primary)) as [string, string];
-  const told = await FAULTS[kind]!({ client, primary, standbys, random });
+  const told = await FAULTS[kind]!({ client, primary, standbys, random: draw });
   powerOn(...NODES);
   await client.writes(LIMIT_S);
   await inSync(NODES, LIMIT_S);
@@ -97,7 +102,8 @@ async function planted(): Promise<string> {
     primaryOf(NODES)!,
     "alter user app set synchronous_commit = local; select pg_terminate_backend(pid) from pg_stat_activity where usename = 'app'",
   );
-  const lost = await suffer(client, "primary-crashes", 1);
+  // With this draw the primary stays off until the failover. If it returned sooner, it would be promoted again with all its writes.
+  const lost = await suffer(client, "primary-crashes", 1, () => 0);
   client.stop();
   ensure(lost > 0, "the planted bug was not seen");
   return `the crash lost ${lost} writes`;

@@ -19,6 +19,8 @@ const RELAPSE_S = 600;
 const ECHO_S = 20;
 /** With a watchdog that is not proven, on a busy host. */
 const FAILOVER_S = 50;
+/** A single copy that may only be busy is left alone for 65 s, and systemd then waits 90 s for it to end. */
+const HANG_S = 170;
 
 /** When the last cut of a network was repaired. */
 let healedS = -Infinity;
@@ -81,10 +83,10 @@ function cut(site: Site, node: string, ...link: string[]): () => void {
 
 const OF_ALL_SHAPES: Step[] = [
   fault("crash", 10, async (site) => void (await site.type(signal("KILL"), site.holder()))),
-  fault("hang", 30, async (site) => {
+  fault("hang", HANG_S, async (site) => {
     await site.type(signal("STOP"), site.holder());
     await Bun.sleep(3_000);
-    await site.clients.get("web")!.served(60);
+    await site.clients.get("web")!.served(HANG_S);
     return undefined;
   }),
   fault("power-cut", FAILOVER_S, async (site, harm) => {
