@@ -176,7 +176,7 @@ export class Attributes {
 
   /**
    * A writer that was on the other side of a split has not seen the deletions that the former writer left unwritten.
-   * A name that no manager knows was put into the CIB by a tool, and stays.
+   * A name that this manager has never heard of stays, because a tool may have put it into the CIB.
    */
   #removeDeleted(node: string, names: string[]): void {
     const underWay = [...this.#writing.values()].flat().filter((each) => each.node === node);

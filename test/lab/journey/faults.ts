@@ -25,7 +25,12 @@ const HANG_S = 170;
 /** When the last cut of a network was repaired. */
 let healedS = -Infinity;
 
-function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
+function fault(
+  name: string,
+  outageS: number,
+  cause: Cause,
+  { toldS = 150, mostTold = 1 } = {},
+): Step {
   const run: Step["run"] = async (site, harm) => {
     const sinceS = nowS();
     const messages = (): Message[] => site.records.since("messages", sinceS);
@@ -51,7 +56,7 @@ function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
     );
     const told = messages().filter(({ kind }) => kind !== "recovery").length;
     const wrong = [
-      ...(told === 1 ? [] : [`told ${told} times`]),
+      ...(told >= 1 && told <= mostTold ? [] : [`told ${told} times`]),
       ...(isLate ? [`not told within ${toldS} s`] : []),
       ...(resolvedS > limitS ? [`not resolved within ${limitS} s of its repair`] : []),
     ];
@@ -63,6 +68,13 @@ function fault(name: string, outageS: number, cause: Cause, toldS = 150): Step {
 }
 
 const signal = (name: string): string => `systemctl kill --signal=${name} haproxy`;
+
+const hang: Cause = async (site) => {
+  await site.type(signal("STOP"), site.holder());
+  await Bun.sleep(3_000);
+  await site.clients.get("web")!.served(HANG_S);
+  return undefined;
+};
 
 /** The machine stays down until the repair, which ends when it runs again. */
 function keepDown(site: Site, node: string): () => Promise<unknown> {
@@ -83,12 +95,8 @@ function cut(site: Site, node: string, ...link: string[]): () => void {
 
 const OF_ALL_SHAPES: Step[] = [
   fault("crash", 10, async (site) => void (await site.type(signal("KILL"), site.holder()))),
-  fault("hang", HANG_S, async (site) => {
-    await site.type(signal("STOP"), site.holder());
-    await Bun.sleep(3_000);
-    await site.clients.get("web")!.served(HANG_S);
-    return undefined;
-  }),
+  // The restart is told too, unless it repeats a failure of the monitor in an earlier step.
+  fault("hang", HANG_S, hang, { mostTold: 2 }),
   fault("power-cut", FAILOVER_S, async (site, harm) => {
     const node = site.holder();
     harm.add(node);
@@ -149,7 +157,7 @@ export const STAYS_AWAY: Step = fault(
     await site.attempt("systemctl --no-block poweroff", node);
     return repair;
   },
-  1200,
+  { toldS: 1200 },
 );
 
 export function tenFaults(shape: Shape): Step[] {
