@@ -321,7 +321,8 @@ corosync-cfgtool -s
 corosync-cfgtool -n
 corosync-cmapctl totem nodelist quorum
 corosync-cmapctl -g runtime.config.totem.token
-corosync-cmapctl -m stats stats.muster | awk '{ printf "%s\"%s\": 1", NR == 1 ? "{" : ",", $1 } END { print "}" }'
+# A cause of dropped packets has a key only once it has occurred, as a repeated token does on a busy machine.
+corosync-cmapctl -m stats stats.muster | grep -v '^stats.muster.dropped' | awk '{ printf "%s\"%s\": 1", NR == 1 ? "{" : ",", $1 } END { print "}" }'
 corosync-cpgtool -n
 muster sandbox status
 muster agent ocf:pacemaker:Dummy monitor
