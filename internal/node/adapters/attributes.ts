@@ -123,10 +123,6 @@ export class AttributesAdapter {
 
 /** A node's transient attribute as the CIB has it. */
 export function recordedAttribute(cib: Element, nodeId: string, name: string): string | null {
-  const transient = findNodeState(cib, nodeId)?.first("transient_attributes");
-  for (const set of transient?.elements() ?? []) {
-    const pair = set.elements("nvpair").find((each) => each.get("name") === name);
-    if (pair !== undefined) return pair.get("value");
-  }
-  return null;
+  const pairs = transientPairsOf(findNodeState(cib, nodeId));
+  return pairs.find((pair) => pair.get("name") === name)?.get("value") ?? null;
 }
