@@ -14,7 +14,7 @@ async function hasSender(db: Instance, condition: string): Promise<boolean> {
   return (await sql(db, `select pid from pg_stat_replication where ${condition}`)) !== "";
 }
 
-/** Tells the senders that meet the condition to end, and whether there were any. */
+/** Terminates the senders that meet the condition. Returns whether there were any. */
 async function endSenders(db: Instance, condition: string): Promise<boolean> {
   const statement = `select pg_terminate_backend(pid) from pg_stat_replication where ${condition}`;
   return (await sql(db, statement)) !== "";
