@@ -134,6 +134,24 @@ class Database {
     this.written.push(this.#last);
   }
 
+  /**
+   * Cuts the primary's power, and returns the standby that takes over. The node stays off until then: a sandbox's node boots
+   * within seconds, and a primary that is back before the election has the longest log, so it rightly wins.
+   */
+  async failOver(primary: string): Promise<string> {
+    this.must("pcs", "property", "set", "stonith-action=off");
+    this.cluster.sandbox("kill", primary);
+    const standbys = NODES.filter((node) => node !== primary);
+    let next: string | undefined;
+    await this.until("a failover", () => {
+      next = standbys.find((node) => this.sql(node, "select pg_is_in_recovery()") === "f");
+      return next !== undefined;
+    });
+    this.must("pcs", "property", "set", "stonith-action=");
+    this.cluster.sandbox("boot", primary);
+    return next!;
+  }
+
   /** Outside the cluster. */
   byHand(node: string, action: string): void {
     this.run(
@@ -277,7 +295,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
   },
 
   async "a primary that crashes with changes of its own is rewound"(db) {
-    const [primary, ...standbys] = await db.whole();
+    const [primary] = await db.whole();
     const copies = db.hasCopied(primary);
     await db.until("the record says sync", () =>
       db.cluster.configuration(primary).includes(" sync node1,node2,node3"),
@@ -287,10 +305,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
       .split("\n");
     for (const pid of senders) process.kill(Number(pid), "SIGSTOP");
     db.sql(primary, "set synchronous_commit = local", "insert into written values (-1)");
-    db.cluster.sandbox("kill", primary);
-    await db.until("a failover", () =>
-      standbys.some((node) => db.sql(node, "select pg_is_in_recovery()") === "f"),
-    );
+    await db.failOver(primary);
     await db.whole();
     expect(db.sql(primary, "select count(*) from written where n < 0")).toBe("0");
     expect(db.hasCopied(primary)).toBe(copies);
@@ -383,7 +398,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
   },
 
   async "from version 17 on, a slot that a crash has lost is reported"(db) {
-    const [primary, ...standbys] = await db.whole();
+    const [primary] = await db.whole();
     if (Number(db.sql(primary, "show server_version_num")) < 170000) return;
     const create =
       "select pg_create_logical_replication_slot('unread', 'test_decoding', failover => true)";
@@ -394,9 +409,8 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
       () =>
         db.status().nodes.filter(({ attributes }) => "db-slots-missing" in attributes).length === 2,
     );
-    db.cluster.sandbox("kill", primary);
+    const next = await db.failOver(primary);
     expect(await db.finding("database-slots-lost")).toContain("unread");
-    const next = standbys.find((node) => db.sql(node, "select pg_is_in_recovery()") === "f")!;
     db.sql(next, create);
     await db.until("the finding ends", () =>
       db.status().findings.every(({ kind }) => kind !== "database-slots-lost"),
@@ -445,13 +459,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
         );
         if (crashes === 2) break;
         for (let row = 0; row < 5; row++) db.write(primary);
-        db.cluster.sandbox("kill", primary);
-        await db.until("a failover", () => {
-          const others = NODES.filter((node) => node !== primary);
-          const next = others.find((node) => db.sql(node, "select pg_is_in_recovery()") === "f");
-          primary = next ?? primary;
-          return next !== undefined;
-        });
+        primary = await db.failOver(primary);
       }
       db.sql("subscriber", "drop subscription changes");
       await db.until("no slot is left", () =>
