@@ -31,7 +31,7 @@ export async function beforeDemotion(db: Instance): Promise<void> {
   await endSenders(
     db,
     `application_name <> ${literal(successor)} and pid <> pg_backend_pid()
-      and (flush_lsn < (select max(flush_lsn) from pg_stat_replication where usename = '${ROLE}') - ${FAR_BEHIND_BYTES}
+      and ((select max(flush_lsn) from pg_stat_replication where usename = '${ROLE}') - flush_lsn > ${FAR_BEHIND_BYTES}
         or usename = '${ROLE}' and application_name <> all (array[${active.join(", ")}]::text[]))`,
   );
 }

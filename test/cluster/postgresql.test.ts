@@ -277,7 +277,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
   },
 
   async "a mistake in the settings is named, and does not even stop a switch"(db) {
-    const [, next] = await db.whole();
+    const [primary, next] = await db.whole();
     db.setting("wrok_mem = 64MB");
     expect(await db.finding("database-mistake")).toMatch(/own\.conf:10 .*wrok_mem/);
     await db.until("all have seen it", () =>
@@ -285,6 +285,9 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     );
     db.must("pcs", "resource", "move", "db-clone", next, "--promoted");
     expect((await db.whole())[0]).toBe(next);
+    // A notification cannot fail, so only the log shows whether the preparation of the switch has worked.
+    const log = Bun.file(join(db.cluster.root(primary), "var/log/pacemaker/pacemaker.log"));
+    expect((await log.text()).match(/db_notify_0 error output.*/g)).toBeNull();
     for (const node of NODES)
       Bun.spawnSync(["sed", "-i", "/wrok_mem/d", join(db.home(node), "own.conf")]);
     db.setting("max_files_per_process = 900");
