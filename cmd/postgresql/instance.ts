@@ -23,6 +23,11 @@ export class Failure extends Error {
   }
 }
 
+/** Logs an error that does not end the action. Given the error itself, Bun would add lines of the compiled source. */
+export function logError(error: unknown): void {
+  console.error(error instanceof Failure ? error.message : `${error}`);
+}
+
 export interface Instance {
   id: string;
   node: string;

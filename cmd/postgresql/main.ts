@@ -4,7 +4,15 @@ import { Ocf } from "../../internal/base/mod.ts";
 import { errOut } from "../../internal/command-support/program/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { forgetPermanent, publish, setState } from "./cluster.ts";
-import { Failure, hasNote, type Instance, note, parameter, readInstance } from "./instance.ts";
+import {
+  Failure,
+  hasNote,
+  type Instance,
+  logError,
+  note,
+  parameter,
+  readInstance,
+} from "./instance.ts";
 import { monitor } from "./monitor.ts";
 import {
   isRejoining,
@@ -105,6 +113,6 @@ async function stop(db: Instance): Promise<void> {
 /** A notification cannot fail. If the election does, the promotion finds no result. */
 async function notify(db: Instance): Promise<void> {
   const event = `${parameter("CRM_meta_notify_type")}-${parameter("CRM_meta_notify_operation")}`;
-  if (event === "pre-promote") await beforePromotion(db).catch(console.error);
-  if (event === "pre-demote") await beforeDemotion(db).catch(console.error);
+  if (event === "pre-promote") await beforePromotion(db).catch(logError);
+  if (event === "pre-demote") await beforeDemotion(db).catch(logError);
 }

@@ -3,7 +3,7 @@ import { Ocf } from "../../internal/base/mod.ts";
 import { writePassword } from "./access.ts";
 import { readRecord } from "./cluster.ts";
 import { readMark, writeMark } from "./data.ts";
-import { Failure, hasNote, type Instance, noted } from "./instance.ts";
+import { Failure, hasNote, type Instance, logError, noted } from "./instance.ts";
 import { lead } from "./primary.ts";
 import { isRejoining, isRunning, startRejoining } from "./processes.ts";
 import { ask, complaintIn, localServer, readiness } from "./programs.ts";
@@ -24,14 +24,13 @@ export async function monitor(db: Instance): Promise<number> {
   if (isRejoining(db)) return Ocf.ok;
   const isPromoted = hasNote(db, "promoted");
   const survey = await askServer(db);
-  if (typeof survey === "string")
-    await publishRemarks(db, { refuses: survey }).catch(console.error);
+  if (typeof survey === "string") await publishRemarks(db, { refuses: survey }).catch(logError);
   else if (survey.primary === null && isPromoted)
     throw new Failure("PostgreSQL was restarted as a standby outside the cluster");
   else if (survey.primary !== null && !isPromoted)
     throw new Failure("PostgreSQL was promoted outside the cluster", Ocf.failedPromoted);
   // The server works, so nothing that fails here is a reason to restart it.
-  else await tend(db, survey).catch(console.error);
+  else await tend(db, survey).catch(logError);
   // This comes last, so that the record already says that its commits have waited for no standby.
   if (wasStartedByHand(db))
     throw new Failure(

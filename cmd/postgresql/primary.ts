@@ -23,7 +23,7 @@ import {
   setState,
 } from "./cluster.ts";
 import { writeMark } from "./data.ts";
-import { type Instance, note, noted } from "./instance.ts";
+import { type Instance, logError, note, noted } from "./instance.ts";
 import { reload, until } from "./processes.ts";
 import { asOwner, literal, localServer, psqlWords, sql } from "./programs.ts";
 import { changeSettings, settingsFile, standbyNames } from "./settings.ts";
@@ -46,8 +46,8 @@ export async function lead(
   const earlier = noted(db, "positions").split("\n").filter(Boolean);
   note(db, "positions", [...earlier, own.flushed].slice(-REPLAY_MONITORS).join("\n"));
   if (earlier.length === 0) await begin(db);
-  await createRole(db).catch(console.error);
-  if (await admitRole(db).catch(console.error)) reload(db);
+  await createRole(db).catch(logError);
+  if (await admitRole(db).catch(logError)) reload(db);
   const standbys = measure(survey, lsnNumber(own.flushed), earlier.map(lsnNumber));
   const overridden = overriddenSetting(db, survey);
   const commitsWait = db.synchronous && overridden === "";
@@ -57,7 +57,7 @@ export async function lead(
     Number.parseInt(own.file.slice(0, 8), 16),
   );
   const holders = await updateHolders(db, record, standbys, commitsWait);
-  await writeMark(db, { role: "leads", timeline: record.timeline }).catch(console.error);
+  await writeMark(db, { role: "leads", timeline: record.timeline }).catch(logError);
   await Promise.all([
     publish(db, "position", `${record.timeline} primary`),
     publish(db, "has-seen-primary", "yes"),

@@ -26,7 +26,7 @@ import {
   setState,
 } from "./cluster.ts";
 import { readControl, skipTimelinesBefore, timelineName, writeMark } from "./data.ts";
-import { Failure, hasNote, type Instance, note, noted, notified } from "./instance.ts";
+import { Failure, hasNote, type Instance, logError, note, noted, notified } from "./instance.ts";
 import { positionsOf, readProgress, readSituation } from "./position.ts";
 import { isRunning, startRejoining, stopRejoining, stopServer, until } from "./processes.ts";
 import { must, program, run, sql } from "./programs.ts";
@@ -160,8 +160,8 @@ export async function promote(db: Instance): Promise<void> {
     throw new Failure("PostgreSQL has not ended its recovery");
   note(db, "promoted");
   // Commits wait for a standby, so the standbys should not wait for the first monitor. That repeats both steps.
-  if (previous?.system !== record.system) await createRole(db).catch(console.error);
-  await publish(db, "position", `${timeline} primary`).catch(console.error);
+  if (previous?.system !== record.system) await createRole(db).catch(logError);
+  await publish(db, "position", `${timeline} primary`).catch(logError);
 }
 
 /** The timeline goes on, so its number no longer shows what is out of date. */
@@ -187,7 +187,7 @@ export async function demote(db: Instance): Promise<void> {
   note(db, "promoted", null);
   await stopRejoining(db);
   await Promise.all([
-    publish(db, "position", "").catch(console.error),
+    publish(db, "position", "").catch(logError),
     stopServer(db, db.timeoutMs / 2),
   ]);
   for (const name of ["upstream", "standbys", "awaited-slots"] as const) note(db, name, null);

@@ -18,7 +18,7 @@ import {
 } from "./cluster.ts";
 import { hasData, rewindMark } from "./data.ts";
 import { Follower } from "./follower.ts";
-import { Failure, hasNote, type Instance, note, noted } from "./instance.ts";
+import { Failure, hasNote, type Instance, logError, note, noted } from "./instance.ts";
 import { tendStandby } from "./monitor.ts";
 import { type Progress, positionsOf, readProgress, readSituation } from "./position.ts";
 import { isRunning } from "./processes.ts";
@@ -52,7 +52,7 @@ export async function rejoin(db: Instance): Promise<void> {
   while (hasNote(db, "paths")) {
     const pause = await rejoiner.turn().catch((error: unknown): Pause => {
       // The log is in memory, and the same error can recur for days.
-      if (logged !== `${error}`) console.error(error);
+      if (logged !== `${error}`) logError(error);
       logged = `${error}`;
       return "failed";
     });
@@ -133,7 +133,7 @@ class Rejoiner {
     if (!isFollowing || !(await this.#follower.hasCaughtUp(record, own)))
       return this.#follower.step(record, own, isQuiet);
     note(db, "uses-archive", null);
-    await tendStandby(db, JSON.parse(await sql(db, SURVEY))).catch(console.error);
+    await tendStandby(db, JSON.parse(await sql(db, SURVEY))).catch(logError);
     await Promise.all([publish(db, "has-seen-primary", "yes"), setState(db, "")]);
     return "done";
   }

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import { lsnText, segmentOf } from "../../internal/postgresql/mod.ts";
 import { setState } from "./cluster.ts";
 import { labelIn, readControl, timelineName, writeMark } from "./data.ts";
-import { Failure, type Instance, namesIn, parameter, textOf } from "./instance.ts";
+import { Failure, type Instance, logError, namesIn, parameter, textOf } from "./instance.ts";
 import type { Progress } from "./position.ts";
 import { stopServer } from "./processes.ts";
 import { ask, asOwner, complaintIn, must, outputOf, program, writeDurably } from "./programs.ts";
@@ -125,7 +125,7 @@ export async function copy(db: Instance, primary: Primary, old: OldData): Promis
     said = (said + Buffer.from(chunk).toString()).slice(-KEPT_OUTPUT);
     if (performance.now() - toldMs < PROGRESS_MS) continue;
     toldMs = performance.now();
-    await setState(db, `copying ${/.*\((\d+)%\)/s.exec(said)?.[1] ?? 0}`).catch(console.error);
+    await setState(db, `copying ${/.*\((\d+)%\)/s.exec(said)?.[1] ?? 0}`).catch(logError);
   }
   if ((await copier.exited) !== 0) throw new Failure(complaintIn(said));
   await markAsOurs(db, primary, fresh);

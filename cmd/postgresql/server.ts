@@ -23,7 +23,7 @@ import {
   readMark,
   writeMark,
 } from "./data.ts";
-import { Failure, type Instance, namesIn, note, noted, textOf } from "./instance.ts";
+import { Failure, type Instance, logError, namesIn, note, noted, textOf } from "./instance.ts";
 import { isRunning } from "./processes.ts";
 import { asOwner, complaintIn, must, program, run } from "./programs.ts";
 import {
@@ -169,7 +169,7 @@ async function prepareSettings(db: Instance, { limits }: Control): Promise<void>
   note(db, "rules", rules);
   note(db, "restore-command", restoreCommand);
   // The administrator may have admitted the role in another way. If not, the standbys say so.
-  await admitRole(db).catch(console.error);
+  await admitRole(db).catch(logError);
 }
 
 /**

@@ -11,7 +11,7 @@ import {
 } from "../../internal/postgresql/mod.ts";
 import { connectionTo } from "./access.ts";
 import { publish, published } from "./cluster.ts";
-import { type Instance, note, noted } from "./instance.ts";
+import { type Instance, logError, note, noted } from "./instance.ts";
 import { ask, sql } from "./programs.ts";
 import { changeSettings, majorVersion } from "./settings.ts";
 
@@ -51,7 +51,7 @@ export async function prepareSlots(db: Instance, holders: string[]): Promise<voi
     if (names.length > 0) await sql(db, ...names.map(creation));
     await changeSettings(db, { "awaited-slots": names.join(",") });
   } catch (error) {
-    console.error(error);
+    logError(error);
   }
 }
 
