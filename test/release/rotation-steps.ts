@@ -69,7 +69,10 @@ const OF_CLUSTERS: Step[] = [
     `EARLIER_DEB=${debIn(released("0.4.0"))}`,
     inLab("watchdog-upgrade", "watchdog-life local upgrade"),
   ),
-  given(`EARLIER_DEB=${LAST_DEB}`, inLab("database-upgrade", "database-life local upgrade")),
+  given(
+    `EARLIER_DEB=${debIn(released("0.5.0"))}`,
+    inLab("database-upgrade", "database-life local upgrade"),
+  ),
   ...["database-faults", "database-life", "galera", "openstack"].map(ours),
   inLab("own-application", "own-application local stays-behind no-data container timer"),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
