@@ -43,7 +43,6 @@ export * from "./mistakes/mod.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";
 export {
-  ANNOUNCES,
   activeBeforeHistoryLoss,
   callIdOf,
   DISCARDED_ATTRIBUTE,

@@ -89,8 +89,6 @@ export const RECOVERED_FROM = "recovered-from";
 
 /** On a `node_state` of the scheduler's input: the instances whose end by a fencing has yet to be announced. */
 export const UNANNOUNCED = { stop: "unannounced_stops", demote: "unannounced_demotions" } as const;
-/** The meta attribute of the action with which that announcement is complete. It lists `NODE/RESOURCE`. */
-export const ANNOUNCES = "announces";
 
 /** A recurring operation that has yet to give its first result. */
 export function isUnbegun(op: Element): boolean {

@@ -11,7 +11,7 @@ import { Element } from "../xml/mod.ts";
 import type { CibChange, DcOptions } from "./dc-types.ts";
 import { withoutLostServices } from "./emptying.ts";
 import type { NodeName } from "./node-state.ts";
-import type { LostInstance } from "./unannounced.ts";
+import type { OwedNotice } from "./unannounced.ts";
 
 /** What a new DC writes into the CIB about itself and the cluster: only what differs. */
 export function bootstrapChanges(
@@ -74,7 +74,7 @@ export function schedulerInput(
     stopsAll?: boolean;
     /** Stands in for `node-pending-timeout`. */
     pendingMs?: number | undefined;
-    unannounced?: LostInstance[];
+    unannounced?: OwedNotice[];
   },
 ): Element {
   // A pushed configuration may not say so, and where there are no devices nobody would be fenced.
@@ -91,17 +91,12 @@ export function schedulerInput(
   return quorumLost ? input.clone().set("no-quorum-panic", "1").set("have-quorum", "0") : input;
 }
 
-function withUnannounced(cib: Element, instances: LostInstance[]): Element {
-  if (instances.length === 0) return cib;
+function withUnannounced(cib: Element, notices: OwedNotice[]): Element {
+  if (notices.length === 0) return cib;
   const copy = cib.clone();
-  for (const [node, lost] of Map.groupBy(instances, ({ node }) => node)) {
-    const ids = (list: LostInstance[]): string => list.map(({ resource }) => resource).join(" ");
-    const promoted = lost.filter(({ isPromoted }) => isPromoted);
-    for (const state of statesOf(copy, node)) {
-      state.set(UNANNOUNCED.stop, ids(lost));
-      if (promoted.length > 0) state.set(UNANNOUNCED.demote, ids(promoted));
-    }
-  }
+  for (const { task, node, resource } of notices)
+    for (const state of statesOf(copy, node))
+      state.set(UNANNOUNCED[task], `${state.get(UNANNOUNCED[task]) ?? ""} ${resource}`.trim());
   return copy;
 }
 

@@ -58,12 +58,7 @@ export class ActionRunner {
 
   /** A fencing request for this node is on its way. */
   isFencing(target: string): boolean {
-    return this.transitionFencing(target) !== undefined;
-  }
-
-  /** The number of the transition that waits for this node's fencing. */
-  transitionFencing(target: string): number | undefined {
-    return this.#fencing.values().find((entry) => entry.target === target)?.transition;
+    return this.#fencing.values().some((entry) => entry.target === target);
   }
 
   start(action: GraphAction, transition: Transition, view: DcView): void {

@@ -3,7 +3,7 @@ import type { Element } from "../xml/mod.ts";
 import type { GraphAction } from "./graph.ts";
 import type { NodeName } from "./node-state.ts";
 import type { JobLimit } from "./slots.ts";
-import type { LostInstance } from "./unannounced.ts";
+import type { OwedNotice } from "./unannounced.ts";
 
 /** A change of the CIB as the controller asks for it; several are applied as one. */
 export interface CibChange {
@@ -93,7 +93,7 @@ export type DcEffect =
   | { type: "change"; reason: ChangeReason; changes: CibChange[] }
   /** Answer with `scheduled` of the same run. */
   /** `quorumLost`: this engine has had quorum, and has none now. */
-  | { type: "schedule"; run: number; quorumLost: boolean; unannounced: LostInstance[] }
+  | { type: "schedule"; run: number; quorumLost: boolean; unannounced: OwedNotice[] }
   /** For the executor of `node`; the key comes back with the result. */
   | { type: "execute"; node: string; action: GraphAction; transitionKey: string }
   | {

@@ -446,12 +446,11 @@ export class DesignatedController {
     const how = transition.aborted ? `Stopped (${transition.abortReason})` : "Complete";
     if (total > 0 || transition.aborted) {
       const counts = { run: transition.id, done, failed, total };
-      const more = withheld.actions > 0 && { withheld: withheld.actions };
+      const more = withheld > 0 && { withheld };
       this.#out.push(recorded({ kind: "transition-ended", ...counts, outcome: how, ...more }));
     }
     if (!transition.aborted && failed === 0 && done < total) this.#onStalled(transition);
     else if (!transition.aborted) this.#stalls = 0;
-    if (this.#unannounced.noteEnded(transition.id, done === total)) this.#wanted = true;
     this.#transitions.remove(ended);
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
   }
@@ -469,7 +468,7 @@ export class DesignatedController {
       // They were decided while the node was well.
       this.#transitions.abort(`${action.node} is to be fenced`, transition);
     }
-    this.#unannounced.noteReached(action);
+    this.#unannounced.noteBegun(action);
     // Once they are free, resources may belong elsewhere.
     if (endsLock(action) || endsRemote(action) || movesRemote(action)) this.#wanted = true;
     if (transition.graph.interim && action.kind === "rsc_op") this.#wanted = true;
@@ -582,12 +581,7 @@ export class DesignatedController {
       this.#wanted = true;
     }
     const reprobes = action === "on" ? [] : this.#lookForMigrated(target, view);
-    // The transition that has asked for the fencing notifies the clones, unless they were withheld from it.
-    const asker = this.#actions.transitionFencing(target);
-    if (action !== "on")
-      this.#unannounced.noteFenced(target, view.cib, (id) =>
-        this.#transitions.covers(asker, id) ? asker! : null,
-      );
+    if (action !== "on") this.#unannounced.noteFenced(target, view.cib);
     this.#actions.onFenced(target, action, reprobes, view);
     this.#roster.endWaitFor(target);
     if (action !== "on") {

@@ -1,4 +1,4 @@
-import { INFINITY_SCORE, withoutInstance } from "../base/mod.ts";
+import { INFINITY_SCORE } from "../base/mod.ts";
 import type { DcEffect, DcOptions } from "./dc-types.ts";
 import type { Graph, Synapse } from "./graph.ts";
 import { Slots } from "./slots.ts";
@@ -15,8 +15,8 @@ export const TICK_TIMER = "tick";
 export interface LiveTransition {
   transition: Transition;
   suppressed: SuppressedActions;
-  /** How many actions of its graph were left to a later decision, and of which resources. */
-  withheld: { actions: number; resources: ReadonlySet<string> };
+  /** How many actions of its graph were left to a later decision. */
+  withheld: number;
 }
 
 /**
@@ -57,12 +57,6 @@ export class Transitions {
       typeof numberOrKey === "string" ? parseTransitionKey(numberOrKey)?.transition : numberOrKey;
     const live = this.#live.find(({ transition }) => transition.id === id) ?? this.#live.at(-1);
     return live?.transition ?? null;
-  }
-
-  /** Whether the transition with this number also acts for the resource. */
-  covers(id: number | undefined, resource: string): boolean {
-    const live = this.#live.find(({ transition }) => transition.id === id);
-    return live !== undefined && !live.withheld.resources.has(withoutInstance(resource));
   }
 
   /** Whether the scheduler may run now. `isWanted`: something has changed since its last input. */
@@ -107,14 +101,10 @@ export class Transitions {
   add(id: number, graph: Graph, suppress: (graph: Graph) => SuppressedActions): void {
     const withheld = withheldFrom(graph, this.#busyAtInput, this.#options.nodeName);
     const walked = without(graph, withheld);
-    const sets = new Set(withheld.values().flatMap(({ set }) => (set === null ? [] : [set])));
     this.#live.push({
       transition: new Transition(id, walked, this.#slots),
       suppressed: suppress(walked),
-      withheld: {
-        actions: graph.actions.size - walked.actions.size,
-        resources: new Set(sets.values().flatMap(({ members }) => members)),
-      },
+      withheld: graph.actions.size - walked.actions.size,
     });
   }
 

@@ -1,83 +1,72 @@
 import { Ocf, withoutInstance } from "../base/mod.ts";
-import { ANNOUNCES, historiesOf, lastOperation, statesOf } from "../cib/mod.ts";
+import { historiesOf, lastOperation, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Graph, GraphAction } from "./graph.ts";
 import { showsRunning } from "./left-running.ts";
 
-/** What ran on a node when it was fenced. */
-export interface LostInstance {
+/** The demotion or the stop of an instance, of which the clone's other instances have yet to hear. */
+export interface OwedNotice {
+  task: "demote" | "stop";
   node: string;
   resource: string;
-  isPromoted: boolean;
 }
 
 /**
- * Instances that a fencing has ended, of which no transition tells the other instances. That is so when an
- * administrator has fenced the node, when the clone was busy, or when the fencing's transition was cut short. The scheduler gets them with each input
- * until the notifications are done: see `scheduler/notify/unannounced.ts`.
+ * A fencing erases its node's history, so no later decision would see that instances have ended there.
+ * The scheduler gets each of them with its input until some transition notifies the clone: see
+ * `scheduler/notify/unannounced.ts`.
  */
 export class Unannounced {
-  /** By `NODE/RESOURCE`. */
-  readonly #instances = new Map<string, LostInstance>();
-  /** The same of those that the transition with this number is going to announce. */
-  readonly #awaited = new Map<string, { instance: LostInstance; transition: number }>();
+  #owed: OwedNotice[] = [];
 
-  get all(): LostInstance[] {
-    return [...this.#instances.values()];
+  get all(): OwedNotice[] {
+    return this.#owed;
   }
 
-  /** To be called while the CIB still has the node's history. `announcer` gives the transition that notifies a resource's clone. */
-  noteFenced(node: string, cib: Element, announcer: (resource: string) => number | null): void {
-    for (const history of statesOf(cib, node).flatMap((state) => historiesOf(state))) {
-      const resource = history.id;
-      if (!showsRunning(history)) continue;
-      const instance = { node, resource, isPromoted: showsPromoted(lastOperation(history)!) };
-      const transition = announcer(resource);
-      if (transition === null) this.#instances.set(`${node}/${resource}`, instance);
-      else this.#awaited.set(`${node}/${resource}`, { instance, transition });
-    }
-  }
-
-  /** Whether the transition leaves notifications to the next decision. */
-  noteEnded(id: number, isComplete: boolean): boolean {
-    const before = this.#instances.size;
-    for (const [key, { instance, transition }] of this.#awaited) {
-      if (transition !== id) continue;
-      this.#awaited.delete(key);
-      if (!isComplete) this.#instances.set(key, instance);
-    }
-    return this.#instances.size > before;
+  /** To be called while the CIB still has the node's history. */
+  noteFenced(node: string, cib: Element): void {
+    const added = noticesAtEnd(cib, node).filter((each) => !this.#owed.some(isSameAs(each)));
+    this.#owed = [...this.#owed, ...added];
   }
 
   /** Forgets those for which the scheduler has planned no notification, such as all that are no clones. */
   keepPlanned({ actions }: Graph): void {
-    if (this.#instances.size === 0) return;
-    const planned = new Set(actions.values().flatMap(announcedBy));
-    for (const key of this.#instances.keys()) if (!planned.has(key)) this.#instances.delete(key);
+    this.#owed = this.#owed.filter((owed) => actions.values().some((each) => tells(each, owed)));
   }
 
-  noteReached(action: GraphAction): void {
-    for (const key of announcedBy(action)) this.#instances.delete(key);
-    for (const [key, { instance }] of this.#awaited)
-      if (tellsOfStop(action, instance)) this.#awaited.delete(key);
+  /** No abort stops the notifications that follow an operation, so the first of them stands for all. */
+  noteBegun(action: GraphAction): void {
+    this.#owed = this.#owed.filter((owed) => !tells(action, owed));
   }
 
   forget(): void {
-    this.#instances.clear();
-    this.#awaited.clear();
+    this.#owed = [];
   }
 }
 
-function announcedBy({ parameters }: GraphAction): string[] {
-  return parameters[`CRM_meta_${ANNOUNCES}`]?.split(" ") ?? [];
+/** What the other instances have to hear if all that the node's history shows as running ends. */
+function noticesAtEnd(cib: Element, node: string): OwedNotice[] {
+  return statesOf(cib, node)
+    .flatMap((state) => historiesOf(state).filter(showsRunning))
+    .flatMap((history): OwedNotice[] => {
+      const stop: OwedNotice = { task: "stop", node, resource: history.id };
+      return showsPromoted(lastOperation(history)!) ? [{ ...stop, task: "demote" }, stop] : [stop];
+    });
 }
 
-function tellsOfStop({ parameters, resource }: GraphAction, lost: LostInstance): boolean {
+function isSameAs(one: OwedNotice): (other: OwedNotice) => boolean {
+  return ({ task, node, resource }) =>
+    task === one.task && node === one.node && resource === one.resource;
+}
+
+function tells({ kind, parameters, resource }: GraphAction, owed: OwedNotice): boolean {
   const notice = (name: string): string => parameters[`CRM_meta_notify_${name}`] ?? "";
   return (
-    `${notice("type")} ${notice("operation")}` === "post stop" &&
-    withoutInstance(resource?.id ?? "") === withoutInstance(lost.resource) &&
-    notice("stop_uname").split(" ").includes(lost.node)
+    kind === "rsc_op" &&
+    notice("type") === "post" &&
+    notice("operation") === owed.task &&
+    withoutInstance(resource?.id ?? "") === withoutInstance(owed.resource) &&
+    notice(`${owed.task}_uname`).split(" ").includes(owed.node)
   );
 }
 

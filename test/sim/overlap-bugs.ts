@@ -107,9 +107,9 @@ export const OVERLAP_BUGS: readonly Bug[] = [
   },
   {
     name: "early-fencing-is-not-announced",
-    file: "controller/transitions.ts",
-    from: " && !live.withheld.resources.has(withoutInstance(resource))",
-    to: "",
+    file: "controller/dc.ts",
+    from: 'if (action !== "on") this.#unannounced',
+    to: 'if (action !== "on" && !this.#actions.isFencing(target)) this.#unannounced',
     test: [TESTS, "power loss during a slow promotion"],
   },
 ];

@@ -3,7 +3,7 @@
  * ended there. The DC names them in the scheduler's input until their peers have been notified.
  */
 
-import { ANNOUNCES, statesOf, UNANNOUNCED } from "../../cib/mod.ts";
+import { statesOf, UNANNOUNCED } from "../../cib/mod.ts";
 import { A } from "../model/constants.ts";
 import type { Resource } from "../model/resource.ts";
 import { primitivesOf } from "../model/resource-state.ts";
@@ -15,7 +15,6 @@ export function addUnannounced(ws: WorkingSet, clone: Resource, notice: Notice):
   const { task, lists, pre, preDone, post, postDone } = notice;
   if (task !== "stop" && task !== "demote") return;
   const hasOthers = lists[task] !== undefined;
-  const announced: string[] = [];
   for (const state of statesOf(ws.cib)) {
     const name = state.get("uname") ?? "";
     for (const id of state.get(UNANNOUNCED[task])?.split(" ") ?? []) {
@@ -28,12 +27,10 @@ export function addUnannounced(ws: WorkingSet, clone: Resource, notice: Notice):
       const resource = instances.find(({ activeOn }) => activeOn.length === 0) ?? instances[0];
       if (node === null || resource === undefined) continue;
       lists[task] = [...(lists[task] ?? []), { resource, node }];
-      announced.push(`${name}/${id}`);
     }
   }
-  if (announced.length === 0) return;
+  if (hasOthers || lists[task] === undefined) return;
   // A notice counts as blocked when no instance has an action of its task.
-  for (const pseudo of hasOthers ? [] : [pre, preDone, post, postDone])
+  for (const pseudo of [pre, preDone, post, postDone])
     if (pseudo !== null) pseudo.flags |= A.runnable;
-  if (task === "stop") postDone?.meta.set(ANNOUNCES, announced.join(" "));
 }

@@ -466,8 +466,9 @@ describe.each(["true", "false"])(
       expect(told(begun)).toEqual(BOTH);
     });
 
-    test("with its demotion, and before another one is promoted", () => {
-      const { cluster, begun, end } = site({ properties });
+    /** The primary is on node3, and node2 is the next choice. */
+    function database(setting: Partial<Setting> = {}) {
+      const { cluster, begun, end } = site({ ...setting, properties });
       for (const [node, score] of [
         ["node3", "20"],
         ["node2", "10"],
@@ -475,18 +476,62 @@ describe.each(["true", "false"])(
         cluster.call("node1", "attributeUpdate", { name: "master-db", value: score, node });
       settle(cluster);
       begun.length = 0;
+      const onNode2 = (): string[] =>
+        begun
+          .filter((line) => /^db .* on node2/.test(line))
+          .map((line) => line.replace(/^db | node3| on node2/g, ""));
+      return { cluster, end, onNode2 };
+    }
+    /** Whenever node2's agent hears of this, it gives a node attribute a new value. */
+    function writesOn(cluster: SimulatedCluster, notice: string): void {
+      cluster.world.script("*/db/notify", { takesMs: 1_000 });
+      cluster.world.listeners.push(({ node, rc, atMs, meta }) => {
+        const heard = `${meta("notify_type")} ${meta("notify_operation")}`;
+        if (node !== "node2" || rc !== null || heard !== notice) return;
+        const update = { name: "heard", value: String(atMs), node };
+        cluster.queue.after(1, () =>
+          cluster.machine(node).request("attributeUpdate", update, () => {}),
+        );
+      });
+    }
+    const FAILOVER = [
+      "notify pre demote",
+      "notify post demote",
+      "notify pre stop",
+      "notify post stop",
+      "notify pre promote",
+      "promote",
+      "notify post promote",
+    ];
+
+    test("with its demotion, and before another one is promoted", () => {
+      const { cluster, end, onNode2 } = database();
       fence(cluster);
       end();
-      const onNode2 = begun.filter((line) => /^db .* on node2/.test(line));
-      expect(onNode2.map((line) => line.replace(/^db | node3| on node2/g, ""))).toEqual([
-        "notify pre demote",
-        "notify post demote",
-        "notify pre stop",
-        "notify post stop",
-        "notify pre promote",
-        "promote",
-        "notify post promote",
-      ]);
+      expect(onNode2()).toEqual(FAILOVER);
+    });
+
+    test.each(["pre demote", "post demote", "pre stop", "post stop"])(
+      "once, although each notification '%s' changes a node attribute",
+      (notice) => {
+        const { cluster, onNode2 } = database();
+        writesOn(cluster, notice);
+        cluster.machine("node3").powerOff();
+        cluster.run(30_000);
+        expect(onNode2()).toEqual(FAILOVER);
+      },
+    );
+
+    test("not again when an unrelated start of the same transition ends", () => {
+      const { cluster, end, onNode2 } = database({
+        resources: service("web", PATIENT) + LATE + DB,
+      });
+      writesOn(cluster, "post demote");
+      cluster.world.script("*/web/start", { takesMs: 45_000 });
+      cluster.machine("node3").powerOff();
+      cluster.run(60_000);
+      end();
+      expect(onNode2()).toEqual(FAILOVER);
     });
   },
 );
