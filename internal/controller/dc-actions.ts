@@ -124,11 +124,17 @@ export class ActionRunner {
     transition.abort((priority ?? INFINITY_SCORE) + 1, "operation failed");
   }
 
-  onAcknowledged(transitionKey: string, ok: boolean, transition: Transition | null): void {
+  /** Gives the action that has ended; null if none was awaited. */
+  onAcknowledged(
+    transitionKey: string,
+    ok: boolean,
+    transition: Transition | null,
+  ): GraphAction | null {
     const action = this.#awaited(transitionKey, transition);
-    if (action === null || transition === null) return;
+    if (action === null || transition === null) return null;
     this.#emit({ type: "clear-timer", id: actionTimer(transition.id, action.id) });
     transition.end(action.id, ok);
+    return action;
   }
 
   onQueued(transitionKey: string, transition: Transition | null): void {

@@ -13,6 +13,7 @@ import type {
   HistoryResult,
 } from "./dc-types.ts";
 import { DeviceWork } from "./device-work.ts";
+import { Forewarnings } from "./forewarnings.ts";
 import { type GraphAction, movesRemote, readGraph } from "./graph.ts";
 import { MigrationTargets, stillBusy, stillMigrating } from "./migrating.ts";
 import { findNodeState, isRemoteNode } from "./node-state.ts";
@@ -38,6 +39,11 @@ const REFUSED_RETRY_S = 2;
 /** Pauses after the scheduler has failed: it may have lacked memory, but so may the input be wrong. */
 const SCHEDULER_RETRY_S = [2, 4, 8, 16, 32, 64];
 const STALL_RETRIES = 3;
+/**
+ * After so many graphs in a row were outdated, a change of node attributes waits until the next one has begun.
+ * Otherwise nothing would be done while some program writes them more often than the scheduler can run.
+ */
+const OUTDATED_RUNS = 3;
 
 /** Changes of the CIB after which the scheduler runs again, with what the log says. */
 const DECIDE_ANEW: Partial<Record<ChangeReason, string>> = {
@@ -79,12 +85,17 @@ export class DesignatedController {
   #runPending = false;
   /** Runs in a row that gave no graph. */
   #failedRuns = 0;
+  /** Graphs in a row that were outdated when they arrived. */
+  #outdatedRuns = 0;
+  /** Node attributes have changed during this run, whose graph is begun nevertheless. */
+  #attributesWait = false;
   /** Transitions in a row that did a part of their work and stalled. */
   #stalls = 0;
   /** Something changed since the last run was asked for. */
   #wanted = false;
   readonly #transitions: Transitions;
   readonly #unannounced = new Unannounced();
+  readonly #forewarnings = new Forewarnings();
   /** When time alone changes what the scheduler decides, seconds since 1970. */
   #recheckBy: number | null = null;
   readonly #targets = new MigrationTargets();
@@ -216,6 +227,7 @@ export class DesignatedController {
     this.#state = "S_NOT_DC";
     this.#transitions.forget();
     this.#unannounced.forget();
+    this.#forewarnings.forget();
     this.#runPending = false;
     this.#waits.releaseAll();
     this.#actions.reset();
@@ -334,7 +346,9 @@ export class DesignatedController {
     if (reason === "bootstrap") this.#waits.release("dc-version");
     if (reason === "client") this.#restoreVersion(view);
     const why = DECIDE_ANEW[reason];
-    if (why !== undefined) this.#evaluate(why, view);
+    if (reason === "attributes" && this.#runPending && this.#outdatedRuns >= OUTDATED_RUNS)
+      this.#attributesWait = true;
+    else if (why !== undefined) this.#evaluate(why, view);
     else this.#startRun(view);
   }
 
@@ -366,6 +380,7 @@ export class DesignatedController {
     for (const node of staleShutdowns(view.cib))
       this.#out.push({ type: "forget-attributes", node, sparesPrivate: true });
     this.#wanted = false;
+    this.#attributesWait = false;
     this.#runPending = true;
     this.#run += 1;
     this.#state = "S_POLICY_ENGINE";
@@ -392,6 +407,7 @@ export class DesignatedController {
       return;
     }
     this.#failedRuns = 0;
+    this.#outdatedRuns = this.#wanted ? this.#outdatedRuns + 1 : 0;
     if (this.#wanted) {
       this.#startRun(view);
       return;
@@ -399,6 +415,7 @@ export class DesignatedController {
     const graph = readGraph(event.graph);
     this.#recheckBy = graph.recheckBy;
     this.#unannounced.keepPlanned(graph);
+    this.#forewarnings.keepPlanned(graph);
     // In a split, the marks must stay as they were before it.
     const marks = this.#roster.members.length > 1 ? barredChanges(view.cib, graph.barredNode) : [];
     if (marks.length > 0) this.#change("history", marks);
@@ -412,7 +429,10 @@ export class DesignatedController {
     );
     this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";
-    this.#pump(view);
+    if (this.#attributesWait) {
+      this.#advance(this.#transitions.live.at(-1)!, view);
+      this.#onCibChanged("attributes", view);
+    } else this.#pump(view);
     this.#recheckMeanwhile(view);
   }
 
@@ -435,6 +455,7 @@ export class DesignatedController {
       for (const action of start) {
         if (suppressed.has(action) || this.#deviceWork.holdsBack(action))
           transition.end(action.id, false);
+        else if (this.#forewarnings.wasGiven(action)) transition.end(action.id, true);
         else this.#begin(action, transition, view);
       }
     }
@@ -469,6 +490,7 @@ export class DesignatedController {
       this.#transitions.abort(`${action.node} is to be fenced`, transition);
     }
     this.#unannounced.noteBegun(action);
+    this.#forewarnings.noteBegun(action);
     // Once they are free, resources may belong elsewhere.
     if (endsLock(action) || endsRemote(action) || movesRemote(action)) this.#wanted = true;
     if (transition.graph.interim && action.kind === "rsc_op") this.#wanted = true;
@@ -493,6 +515,7 @@ export class DesignatedController {
     if (this.#wanted || this.#runPending) return;
     if (this.#transitions.any || this.#deviceWork.any) return;
     this.#isFailingOver = false;
+    this.#forewarnings.forget();
     this.#state = "S_IDLE";
     this.#setRecheck(view);
     this.#flushWaiters();
@@ -538,7 +561,9 @@ export class DesignatedController {
     { transitionKey, ok }: Extract<DcEvent, { type: "acknowledged" }>,
     view: DcView,
   ): void {
-    this.#actions.onAcknowledged(transitionKey, ok, this.#transitions.of(transitionKey));
+    const transition = this.#transitions.of(transitionKey);
+    const action = this.#actions.onAcknowledged(transitionKey, ok, transition);
+    if (ok && action !== null) this.#forewarnings.noteAcknowledged(action);
     if (!ok) this.#recheckBy = Math.floor(view.nowMs / 1000) + REFUSED_RETRY_S;
     this.#onDeviceAnswer(transitionKey, view);
     this.#pump(view);

@@ -221,3 +221,8 @@ function integer(text: string | null, fallback: number): number {
   const value = Number.parseInt(text, 10);
   return Number.isNaN(value) ? fallback : value;
 }
+
+/** What a notification tells its agent under this name, such as `type` or `stop_uname`. Empty for other actions. */
+export function noticeOf({ operation, parameters }: GraphAction, name: string): string {
+  return (operation === "notify" && parameters[`CRM_meta_notify_${name}`]) || "";
+}

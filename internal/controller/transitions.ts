@@ -5,7 +5,14 @@ import { Slots } from "./slots.ts";
 import type { SuppressedActions } from "./suppressed.ts";
 import { Transition } from "./transition.ts";
 import { parseTransitionKey } from "./transition-key.ts";
-import { type Busy, busyWith, concernsWholeNode, withheldFrom, without } from "./withhold.ts";
+import {
+  type Busy,
+  busyWith,
+  concernsWholeNode,
+  onlyLetsGo,
+  withheldFrom,
+  without,
+} from "./withhold.ts";
 
 /** Most actions end within this time, and a decision that waits for them saves one run of the scheduler. */
 const TICK_MS = 500;
@@ -31,6 +38,8 @@ export class Transitions {
   #isTicking = false;
   /** What was busy when the scheduler's last input was taken. */
   #busyAtInput: Busy = busyWith([]);
+  /** The sets that were busy when the DC first had nothing left to do for its own shutdown. */
+  #busyAtLeaving: Busy["sets"] | null = null;
 
   constructor(options: DcOptions, emit: (effect: DcEffect) => void) {
     this.#options = options;
@@ -99,13 +108,25 @@ export class Transitions {
   }
 
   add(id: number, graph: Graph, suppress: (graph: Graph) => SuppressedActions): void {
-    const withheld = withheldFrom(graph, this.#busyAtInput, this.#options.nodeName);
+    const dc = { name: this.#options.nodeName, isDueToLeave: this.#isDueToLeave(graph) };
+    const withheld = withheldFrom(graph, this.#busyAtInput, dc);
     const walked = without(graph, withheld);
     this.#live.push({
       transition: new Transition(id, walked, this.#slots),
       suppressed: suppress(walked),
       withheld: graph.actions.size - walked.actions.size,
     });
+  }
+
+  /**
+   * The DC leaves only when no set is busy, and services that fail in turns never leave such a moment. So
+   * other sets go ahead only while it waits for those that it found busy, which may take minutes.
+   */
+  #isDueToLeave(graph: Graph): boolean {
+    const { sets } = this.#busyAtInput;
+    const isReady = onlyLetsGo(graph, this.#options.nodeName);
+    this.#busyAtLeaving = isReady ? (this.#busyAtLeaving ?? sets) : null;
+    return this.#busyAtLeaving?.isDisjointFrom(sets) ?? false;
   }
 
   remove(ended: LiveTransition): void {
@@ -139,6 +160,7 @@ export class Transitions {
     this.#live = [];
     this.#slots = new Slots(this.#options.jobLimit, this.#options.fullJobLimit);
     this.#busyAtInput = busyWith([]);
+    this.#busyAtLeaving = null;
     this.#isTicking = false;
   }
 }

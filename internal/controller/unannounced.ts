@@ -1,7 +1,7 @@
 import { Ocf, withoutInstance } from "../base/mod.ts";
 import { historiesOf, lastOperation, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import type { Graph, GraphAction } from "./graph.ts";
+import { type Graph, type GraphAction, noticeOf } from "./graph.ts";
 import { showsRunning } from "./left-running.ts";
 
 /** The demotion or the stop of an instance, of which the clone's other instances have yet to hear. */
@@ -59,14 +59,12 @@ function isSameAs(one: OwedNotice): (other: OwedNotice) => boolean {
     task === one.task && node === one.node && resource === one.resource;
 }
 
-function tells({ kind, parameters, resource }: GraphAction, owed: OwedNotice): boolean {
-  const notice = (name: string): string => parameters[`CRM_meta_notify_${name}`] ?? "";
+function tells(action: GraphAction, { task, node, resource }: OwedNotice): boolean {
   return (
-    kind === "rsc_op" &&
-    notice("type") === "post" &&
-    notice("operation") === owed.task &&
-    withoutInstance(resource?.id ?? "") === withoutInstance(owed.resource) &&
-    notice(`${owed.task}_uname`).split(" ").includes(owed.node)
+    noticeOf(action, "type") === "post" &&
+    noticeOf(action, "operation") === task &&
+    withoutInstance(action.resource?.id ?? "") === withoutInstance(resource) &&
+    noticeOf(action, `${task}_uname`).split(" ").includes(node)
   );
 }
 

@@ -46,16 +46,22 @@ const WHOLE_NODE = new Set(["stonith", "do_shutdown"]);
  * The synapses that must not be walked: those of busy sets, and all that waits for them. A set is withheld
  * whole, so that no clone is left with half of its stops and without their notifications.
  */
-export function withheldFrom(graph: Graph, busy: Busy, dc: string): Set<Synapse> {
+export function withheldFrom(
+  graph: Graph,
+  busy: Busy,
+  dc: { name: string; isDueToLeave: boolean },
+): Set<Synapse> {
   if (busy.sets.size === 0) return new Set();
   if (!graph.hasTiedSets) return new Set(graph.synapses);
   const bySet = Map.groupBy(graph.synapses, ({ set }) => set);
   const isBusy = (resource: string): boolean => busy.resources.has(resource);
   const waiting = graph.synapses.filter(
-    (each) => concernsWholeNode(each) && waitsForNode(each, busy, dc),
+    (each) => concernsWholeNode(each) && waitsForNode(each, busy, dc.name),
   );
   // If other sets went ahead, what waits for everything would also have to wait for their operations.
-  const holdsAll = waiting.some((each) => each.isOfRemoteNode || isFencingOf(each.actions[0]!, dc));
+  const holdsAll =
+    dc.isDueToLeave ||
+    waiting.some((each) => each.isOfRemoteNode || isFencingOf(each.actions[0]!, dc.name));
   const withheld = new Set([
     ...[...bySet].flatMap(([set, synapses]) =>
       set !== null && (holdsAll || set.members.some(isBusy) || set.follows.some(isBusy))
@@ -89,6 +95,14 @@ function waitsForNode({ isOfRemoteNode, actions }: Synapse, busy: Busy, dc: stri
   // A lost node has no operation under way, except a migration whose other end could still start the service.
   // On a node that lives, the operation's result may call the fencing off.
   return (isFencingOf(actions[0]!, node) ? busy.operatingNodes : busy.nodes).has(node ?? "");
+}
+
+/** Whether the graph lets this node go, and has nothing left to stop there. */
+export function onlyLetsGo({ synapses }: Graph, node: string): boolean {
+  return synapses.some(
+    ({ actions: [first], inputs }) =>
+      first!.operation === "do_shutdown" && first!.node === node && inputs.length === 0,
+  );
 }
 
 /** An unfencing takes no node down. */

@@ -304,6 +304,36 @@ describe("what concerns a whole node", () => {
     expect(cluster.machine("node1").engine).toBeNull();
   });
 
+  test("meanwhile, other services are still recovered", () => {
+    const { cluster, end } = site({
+      resources: WEB + LATE,
+      constraints: on("late", "node2").replace("50", "90"),
+    });
+    SLOW.start(cluster);
+    cluster.machine("node1").shutDown();
+    cluster.run(5_000);
+    expect(outageMs(cluster)).toBeLessThan(3_000);
+    end();
+  });
+
+  test("the DC stops although two unrelated services fail in turns", () => {
+    const { cluster } = site({
+      resources: WEB + LATE + service("mail", [MONITOR]),
+      constraints: on("mail", "node2"),
+    });
+    for (const [id, node] of [
+      ["web", "node3"],
+      ["mail", "node2"],
+    ] as const) {
+      cluster.world.script(`*/${id}/start`, { takesMs: 10_000, lies: true });
+      cluster.world.kill(node, id);
+      cluster.run(5_000);
+    }
+    cluster.machine("node1").shutDown();
+    cluster.run(25_000);
+    expect(cluster.machine("node1").engine).toBeNull();
+  });
+
   test("a shutdown behind a slow stop does not delay what has become free", () => {
     const { cluster, end } = site({
       resources: WEB + LATE + service("next") + service("heavy", PATIENT),
@@ -511,6 +541,15 @@ describe.each(["true", "false"])(
       expect(onNode2()).toEqual(FAILOVER);
     });
 
+    test("and the promotion follows, although each notification of it changes a node attribute", () => {
+      const { cluster, onNode2 } = database();
+      writesOn(cluster, "pre promote");
+      cluster.machine("node3").powerOff();
+      cluster.run(30_000);
+      // The second one no longer lists the lost instance.
+      expect(onNode2()).toEqual(FAILOVER.toSpliced(4, 0, "notify pre promote"));
+    });
+
     test.each(["pre demote", "post demote", "pre stop", "post stop"])(
       "once, although each notification '%s' changes a node attribute",
       (notice) => {
@@ -518,6 +557,28 @@ describe.each(["true", "false"])(
         writesOn(cluster, notice);
         cluster.machine("node3").powerOff();
         cluster.run(30_000);
+        expect(onNode2()).toEqual(FAILOVER);
+      },
+    );
+
+    test.each([2_000, 100])(
+      "once, beside a program that writes an attribute every %d ms",
+      (everyMs) => {
+        const { cluster, onNode2 } = database();
+        cluster.world.script("*/db/notify", { takesMs: 3_000 });
+        const dc = cluster.machine("node1");
+        dc.schedulerLagMs = 300;
+        const write = (): void => {
+          dc.request(
+            "attributeUpdate",
+            { name: "load", value: String(cluster.elapsedMs) },
+            () => {},
+          );
+          cluster.queue.after(everyMs, write);
+        };
+        write();
+        cluster.machine("node3").powerOff();
+        cluster.run(45_000);
         expect(onNode2()).toEqual(FAILOVER);
       },
     );
@@ -548,4 +609,17 @@ test("a failure expires while an unrelated operation is under way", () => {
   cluster.run(40_000);
   expect(cluster.world.where("web")).toEqual(["node3"]);
   end();
+});
+
+test("each restart of an instance that keeps failing is announced anew", () => {
+  const { cluster, begun } = site({
+    resources: WEB + LATE + DB.replace("<operations>", `$&<op id="m" ${MONITOR}/>`),
+  });
+  cluster.world.script("node2/db/start", { lies: true });
+  cluster.world.kill("node2", "db");
+  const starts = (): string[] => begun.filter((line) => /(db|pre) start .*on node[12]/.test(line));
+  cluster.runUntil(() => starts().length >= 8, 60_000);
+  expect(starts().slice(0, 8)).toEqual(
+    Array(4).fill(["db notify pre start node2 on node1", "db start on node2"]).flat(),
+  );
 });
