@@ -68,6 +68,9 @@ export class Attributes {
         // They know better, too. An old `shutdown` would keep a node away for good.
         this.#table.dropRemotes(event.driven);
         break;
+      case "booted":
+        this.#forgetOwn(event.kept);
+        break;
       case "gone":
         if (this.#kept.delete(event.name)) this.#forget(event.name);
         break;
@@ -164,6 +167,13 @@ export class Attributes {
     }
     this.#changed(this.#table.replace(entries, (node, held) => node === from && !held.remote));
     if (this.#unplaced.delete(from) || rewrite) this.#rewrite(entries);
+  }
+
+  /** At once, and not in the ring's order: the ring may next deliver when this node has met the others again. */
+  #forgetOwn(kept: RegExp): void {
+    const entries = this.#table.entries({ node: this.#self }).filter(({ name }) => kept.test(name));
+    this.#changed(this.#table.replace(entries, (node) => node === this.#self));
+    this.#sayOwn();
   }
 
   /** The joining of a new engine took its node's values out of the CIB. */

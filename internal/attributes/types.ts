@@ -27,6 +27,8 @@ export type AttributesEvent =
       /** The remote nodes that it still drives. */
       driven: string[];
     }
+  /** This node goes on as if it had booted, and keeps only its values of these names. */
+  | { type: "booted"; kept: RegExp }
   /** A node whose engine had died is gone too. */
   | { type: "gone"; name: string }
   /** The names of the attributes that the CIB has for a node which has just stated its own. */

@@ -87,8 +87,13 @@ export function wasPromoted(op: Element | undefined): boolean {
 /** On the last operation: the call id of a failure after which the resource has been started or promoted again. */
 export const RECOVERED_FROM = "recovered-from";
 
-/** On a `node_state` of the scheduler's input: the instances whose end by a fencing has yet to be announced. */
-export const UNANNOUNCED = { stop: "unannounced_stops", demote: "unannounced_demotions" } as const;
+/** On a `node_state` of the scheduler's input: lists of instances whose history is gone, for their clone's notifications. */
+export const NOTICE_MARKS = {
+  stop: "unannounced_stops",
+  demote: "unannounced_demotions",
+  promoted: "lost_promoted",
+  running: "lost_running",
+} as const;
 
 /** A recurring operation that has yet to give its first result. */
 export function isUnbegun(op: Element): boolean {

@@ -4,14 +4,13 @@ import {
   hasSchemaBefore,
   isNewerFeatureSet,
   statesOf,
-  UNANNOUNCED,
   usualNvpairs,
 } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, DcOptions } from "./dc-types.ts";
 import { withoutLostServices } from "./emptying.ts";
 import type { NodeName } from "./node-state.ts";
-import type { OwedNotice } from "./unannounced.ts";
+import { markInstance, type OwedNotice } from "./unannounced.ts";
 
 /** What a new DC writes into the CIB about itself and the cluster: only what differs. */
 export function bootstrapChanges(
@@ -95,8 +94,7 @@ function withUnannounced(cib: Element, notices: OwedNotice[]): Element {
   if (notices.length === 0) return cib;
   const copy = cib.clone();
   for (const { task, node, resource } of notices)
-    for (const state of statesOf(copy, node))
-      state.set(UNANNOUNCED[task], `${state.get(UNANNOUNCED[task]) ?? ""} ${resource}`.trim());
+    for (const state of statesOf(copy, node)) markInstance(state, task, resource);
   return copy;
 }
 

@@ -242,6 +242,7 @@ export class DesignatedController {
     this.#state = "S_INTEGRATION";
     this.#firstRun = this.#run + 1;
     this.#targets.note(view.cib);
+    for (const node of this.#roster.answerable(view)) this.#unannounced.remember(node, view.cib);
     this.#roster.markEngineless(view);
     this.#bootstrap(view, joining);
     this.#roster.markAbsent(view);
@@ -606,7 +607,7 @@ export class DesignatedController {
       this.#wanted = true;
     }
     const reprobes = action === "on" ? [] : this.#lookForMigrated(target, view);
-    if (action !== "on") this.#unannounced.noteFenced(target, view.cib);
+    if (action !== "on") this.#unannounced.remember(target, view.cib);
     this.#actions.onFenced(target, action, reprobes, view);
     this.#roster.endWaitFor(target);
     if (action !== "on") {

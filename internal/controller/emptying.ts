@@ -2,8 +2,9 @@
 import { withoutInstance } from "../base/mod.ts";
 import { historiesOf, lastOperation, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { showsRunning } from "./left-running.ts";
+import { showsPromoted, showsRunning } from "./left-running.ts";
 import { isZero } from "./presence.ts";
+import { markInstance } from "./unannounced.ts";
 
 /** With the other values of `no-quorum-policy`, the loss of quorum is meant to be ignored, or to fence. */
 export function stopsWithoutQuorum(policy: string): boolean {
@@ -12,7 +13,8 @@ export function stopsWithoutQuorum(policy: string): boolean {
 
 /**
  * The CIB without what ran on lost nodes, and on the remote nodes that only those reached. Nothing can
- * be stopped there, so with `order A then B` the stop of A would wait for ever for that of B.
+ * be stopped there, so with `order A then B` the stop of A would wait for ever for that of B. The instances
+ * of clones are still told of their lost peers.
  */
 export function withoutLostServices(cib: Element): Element {
   const copy = cib.clone();
@@ -23,7 +25,11 @@ export function withoutLostServices(cib: Element): Element {
   for (const state of reached)
     for (const history of historiesOf(state).filter(showsRunning))
       for (const remote of statesOf(copy, history.id).filter(isRemote)) reached.add(remote);
-  for (const state of statesOf(copy)) if (!reached.has(state)) state.first("lrm")?.remove();
+  for (const state of statesOf(copy).filter((each) => !reached.has(each))) {
+    for (const history of historiesOf(state).filter(showsRunning))
+      markInstance(state, showsPromoted(history) ? "promoted" : "running", history.id);
+    state.first("lrm")?.remove();
+  }
   return copy;
 }
 

@@ -24,7 +24,14 @@ export function showsRunning(history: Element): boolean {
   return last !== undefined && !showsStopped(last);
 }
 
-/** The same, or a service has migrated to that member, of which only the source's history tells so far. */
+/** Whether it may be promoted, as after a demotion that has failed. */
+export function showsPromoted(history: Element): boolean {
+  const last = lastOperation(history);
+  const [operation, rc] = [last?.get("operation"), Number(last?.get("rc-code"))];
+  return operation === "demote" ? rc !== Ocf.ok : operation === "promote" || rc === Ocf.promoted;
+}
+
+/** Whether a member runs some service, or one has migrated to it, of which only the source's history tells so far. */
 export function memberLeftRunning(state: Element): boolean {
   const wasSentHere = (history: Element): boolean => {
     const last = lastOperation(history);

@@ -80,6 +80,14 @@ export class Roster {
     for (const nodeId of before) if (!this.ring.has(nodeId)) this.#onRingLoss(nodeId, view);
   }
 
+  /** The members whose recorded services the cluster has counted as running until now, even if they were lost. */
+  answerable(view: DcView): string[] {
+    if (!propertiesOf(view).get("stonith-enabled")) return [];
+    return this.members
+      .filter(({ uuid }) => findNodeState(view.cib, uuid)?.get("expected") === "member")
+      .map(({ name }) => name);
+  }
+
   markEngineless(view: DcView): void {
     // After a crash here, another engine may have crashed too: only the journal excuses a peer.
     if (!this.#options.lastEngineLeftServices) this.#markPending(this.#withoutEngine(), view);

@@ -1,8 +1,8 @@
-import { Ocf, withoutInstance } from "../base/mod.ts";
-import { historiesOf, lastOperation, statesOf } from "../cib/mod.ts";
+import { withoutInstance } from "../base/mod.ts";
+import { historiesOf, NOTICE_MARKS, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { type Graph, type GraphAction, noticeOf } from "./graph.ts";
-import { showsRunning } from "./left-running.ts";
+import { showsPromoted, showsRunning } from "./left-running.ts";
 
 /** The demotion or the stop of an instance, of which the clone's other instances have yet to hear. */
 export interface OwedNotice {
@@ -12,51 +12,59 @@ export interface OwedNotice {
 }
 
 /**
- * A fencing erases its node's history, so no later decision would see that instances have ended there.
- * The scheduler gets each of them with its input until some transition notifies the clone: see
- * `scheduler/notify/unannounced.ts`.
+ * A fencing erases its node's history, and a lost node that returns unfenced replaces it. No later decision would
+ * see that instances have ended there. So the scheduler gets each of them with its input until some transition
+ * notifies the clone: see `scheduler/notify/erased-instances.ts`.
  */
 export class Unannounced {
-  #owed: OwedNotice[] = [];
+  /** By task, node and resource. */
+  #owed = new Map<string, OwedNotice>();
 
   get all(): OwedNotice[] {
-    return this.#owed;
+    return [...this.#owed.values()];
   }
 
-  /** To be called while the CIB still has the node's history. */
-  noteFenced(node: string, cib: Element): void {
-    const added = noticesAtEnd(cib, node).filter((each) => !this.#owed.some(isSameAs(each)));
-    this.#owed = [...this.#owed, ...added];
+  /** To be called before the node's history is erased or replaced. The scheduler passes over what still runs then. */
+  remember(node: string, cib: Element): void {
+    for (const notice of statesOf(cib, node).flatMap(noticesAtEnd))
+      this.#owed.set(JSON.stringify(notice), notice);
   }
 
   /** Forgets those for which the scheduler has planned no notification, such as all that are no clones. */
   keepPlanned({ actions }: Graph): void {
-    this.#owed = this.#owed.filter((owed) => actions.values().some((each) => tells(each, owed)));
+    if (this.#owed.size === 0) return;
+    const notices = [...actions.values()].filter(({ operation }) => operation === "notify");
+    for (const [key, owed] of this.#owed)
+      if (!notices.some((action) => tells(action, owed))) this.#owed.delete(key);
   }
 
   /** No abort stops the notifications that follow an operation, so the first of them stands for all. */
   noteBegun(action: GraphAction): void {
-    this.#owed = this.#owed.filter((owed) => !tells(action, owed));
+    for (const [key, owed] of this.#owed) if (tells(action, owed)) this.#owed.delete(key);
   }
 
   forget(): void {
-    this.#owed = [];
+    this.#owed.clear();
   }
 }
 
-/** What the other instances have to hear if all that the node's history shows as running ends. */
-function noticesAtEnd(cib: Element, node: string): OwedNotice[] {
-  return statesOf(cib, node)
-    .flatMap((state) => historiesOf(state).filter(showsRunning))
-    .flatMap((history): OwedNotice[] => {
-      const stop: OwedNotice = { task: "stop", node, resource: history.id };
-      return showsPromoted(lastOperation(history)!) ? [{ ...stop, task: "demote" }, stop] : [stop];
-    });
+/** Adds an instance to one of the lists on a `node_state` of the scheduler's input. */
+export function markInstance(state: Element, list: keyof typeof NOTICE_MARKS, id: string): void {
+  state.set(NOTICE_MARKS[list], `${state.get(NOTICE_MARKS[list]) ?? ""} ${id}`.trim());
 }
 
-function isSameAs(one: OwedNotice): (other: OwedNotice) => boolean {
-  return ({ task, node, resource }) =>
-    task === one.task && node === one.node && resource === one.resource;
+/** What the other instances have to hear if all that the node's history shows as running ends. */
+function noticesAtEnd(state: Element): OwedNotice[] {
+  return historiesOf(state)
+    .filter(showsRunning)
+    .flatMap((history): OwedNotice[] => {
+      const stop: OwedNotice = {
+        task: "stop",
+        node: state.get("uname") ?? "",
+        resource: history.id,
+      };
+      return showsPromoted(history) ? [{ ...stop, task: "demote" }, stop] : [stop];
+    });
 }
 
 function tells(action: GraphAction, { task, node, resource }: OwedNotice): boolean {
@@ -66,10 +74,4 @@ function tells(action: GraphAction, { task, node, resource }: OwedNotice): boole
     withoutInstance(action.resource?.id ?? "") === withoutInstance(resource) &&
     noticeOf(action, `${task}_uname`).split(" ").includes(node)
   );
-}
-
-function showsPromoted(last: Element): boolean {
-  const rc = Number(last.get("rc-code"));
-  if (last.get("operation") === "demote") return rc !== Ocf.ok;
-  return last.get("operation") === "promote" || rc === Ocf.promoted;
 }

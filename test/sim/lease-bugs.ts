@@ -102,15 +102,15 @@ export const LEASE_BUGS: readonly Bug[] = [
   {
     name: "half-started-node-is-awaited",
     file: "node/adapters/controller.ts",
-    from: "pendingMs: this.#parts.lease.quorumLoss.pendingMs,",
+    from: "pendingMs: this.#parts.lease.pendingMs,",
     to: "",
     test: [LEASE, "whose ring runs without its engine"],
   },
   {
-    name: "confirmation-is-forgotten",
-    file: "node/watchdog/quorum-loss.ts",
-    from: "const CONFIRMATION_MS = 600_000;",
-    to: "const CONFIRMATION_MS = 0;",
+    name: "absent-nodes-stay-down",
+    file: "node/watchdog/living-on.ts",
+    from: "    this.#forgetAbsentNodes();",
+    to: "",
     test: [LEASE, "a confirmation by hand"],
   },
   {

@@ -73,7 +73,7 @@ export class ControllerAdapter {
           feedsWatchdog: options.watchdog !== null,
           quorumLost: effect.quorumLost || stopsAll,
           stopsAll,
-          pendingMs: this.#parts.lease.quorumLoss.pendingMs,
+          pendingMs: this.#parts.lease.pendingMs,
           unannounced: effect.unannounced,
         };
         return effects.emit({

@@ -159,7 +159,6 @@ export class FencerAdapter {
       );
       return leaving.exit(ExitCode.TEMPFAIL);
     }
-    if (record.delegate === HUMAN) this.#parts.lease.quorumLoss.confirmedByHand(target);
     if (action !== "on") this.#expel(record);
     if (action !== "on" && target !== options.nodeName && this.#isClusterNode(target))
       this.#parts.group.fenced(target);

@@ -26,7 +26,6 @@ import {
 } from "../../controller/mod.ts";
 import { type AgentId, OpStatus } from "../../executor/mod.ts";
 import { Element, xpathLiteral } from "../../xml/mod.ts";
-import type { LocalOrder } from "../group/messages.ts";
 import { detached } from "./detached.ts";
 import { FailedStops } from "./failed-stops.ts";
 import { ORIGIN } from "./operation-records.ts";
@@ -204,7 +203,11 @@ export class LocalHistory {
       .flatMap(({ id }) => this.eraseMonitor(resource, id));
   }
 
-  eraseFailure(order: Extract<LocalOrder, { order: "failure-clear" }>): CibChange[] {
+  eraseFailure(order: {
+    resource: string;
+    operation: string | null;
+    intervalMs?: number | null;
+  }): CibChange[] {
     const { resource, operation, intervalMs } = order;
     const known = this.#known.get(resource)?.entries.get(failureId(resource));
     const ofAnother =

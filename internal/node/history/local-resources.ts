@@ -380,6 +380,15 @@ export class LocalResources {
     }
   }
 
+  /** The rest of the history stays, so that nothing has to be probed again. */
+  forgetFailures(): LocalOutcome {
+    const changes = this.history()
+      .descendants("lrm_resource")
+      .filter((history) => history.child("lrm_rsc_op", failureId(history.id)) !== null)
+      .flatMap(({ id }) => this.#history.eraseFailure({ resource: id, operation: null }));
+    return { ...nothing(), changes };
+  }
+
   #forgetAll(spared: (id: string) => boolean): LocalOutcome {
     const executor: ExecutorOrder[] = [];
     for (const id of this.#history.ids) {

@@ -37,6 +37,11 @@ export function mayBeDisarmed(parts: Parts, name: string): boolean {
   return !isArmed && !isDown(state);
 }
 
+/** Whether this node's last engine may have stopped in order, and left services running. */
+export function wasLeftRunning({ cib, options }: Parts): boolean {
+  return lastingValue(cib, options.nodeId, MARK) !== null;
+}
+
 /**
  * Marks the nodes with unmanaged services before this engine stops. The other members are marked
  * too, because this node would not hear of their stops.

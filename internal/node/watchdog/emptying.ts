@@ -1,5 +1,5 @@
-import { assert, Ocf } from "../../base/mod.ts";
-import { OWN_PROBE, propertiesOf, statesOf } from "../../cib/mod.ts";
+import { assert, isTrue, Ocf } from "../../base/mod.ts";
+import { lastOperation, OWN_PROBE, propertiesOf, statesOf } from "../../cib/mod.ts";
 import {
   findNodeState,
   leftRunning,
@@ -16,9 +16,11 @@ import {
   OpStatus,
 } from "../../executor/mod.ts";
 import type { Look } from "../../scheduler/mod.ts";
-import { parseXml } from "../../xml/mod.ts";
+import { type Element, parseXml } from "../../xml/mod.ts";
+import { isActive } from "../history/running-parameters.ts";
 import type { Parts } from "../parts.ts";
 import { bringsUp } from "../stray-copies.ts";
+import { wasLeftRunning } from "./disarmed.ts";
 
 /**
  * A probe that has found something is repeated after this pause, and so often. The reset comes
@@ -63,8 +65,16 @@ export class Emptying {
    */
   readonly #stops = new Map<string, OperationRequest>();
 
+  /** This engine has started a service, or has found one or the sign of one. */
+  #hasHadServices = false;
+
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  /** Nothing has run here since a boot, or since an orderly stop of all services. */
+  get #isUntouched(): boolean {
+    return !this.#hasHadServices && !this.#parts.options.lastEngineLeftServices;
   }
 
   /**
@@ -97,16 +107,21 @@ export class Emptying {
     const forced = primitives?.find(({ id }) => options.forcedStarts?.has(id));
     if (forced !== undefined) return `${forced.id} was started by hand`;
     const round = this.#round;
-    if (round?.look == null) return "its resources have not been probed";
+    if (round?.look == null)
+      return this.#isUntouched && !allowsMigration(cib)
+        ? null
+        : "its resources have not been probed";
+    const mayRun = this.#mayRun();
     const stops = executor.busy().filter(({ action }) => action === "stop");
     for (const { resource } of this.#probes(round)) {
       const finding = round.findings.get(resource);
       if (finding?.doubt) return finding.doubt;
       // A next DC may repeat a stop that has succeeded, and the probe has to wait for that.
-      if (finding === undefined && !stops.some((stop) => stop.resource === resource))
+      const isAwaited = finding === undefined && mayRun(resource);
+      if (isAwaited && !stops.some((stop) => stop.resource === resource))
         return `the state of ${resource} is not known`;
     }
-    const others = [...statesOf(cib), ...lease.quorumLoss.forgotten.values()].filter(
+    const others = [...statesOf(cib), ...lease.livingOn.forgotten.values()].filter(
       ({ id }) => id !== String(options.nodeId),
     );
     const [migrant] = mayArrive(round.look.migrants, others);
@@ -122,17 +137,37 @@ export class Emptying {
     return busy === undefined ? null : `an operation on ${busy.resource} is under way`;
   }
 
+  /** A probe that is under way, or has failed, is no sign of a service where none was started. */
   #recordedAsRunning(): string[] {
-    return this.#parts.executor.local
-      .history()
-      .descendants("lrm_resource")
+    return (this.#isUntouched ? [] : this.#histories())
       .filter((history) => history.get("class") !== "stonith" && showsRunning(history))
       .map(({ id }) => id);
+  }
+
+  #histories(): Element[] {
+    return this.#parts.executor.local.history().descendants("lrm_resource");
+  }
+
+  /**
+   * Of which resources only a probe can show that they are not here: those that ran here when the lease ended,
+   * and those that have no history. The cluster has counted all others as stopped here before, and would have
+   * started them elsewhere. So a disabled resource whose probe hangs costs no reset.
+   */
+  #mayRun(): (resource: string) => boolean {
+    if (this.#isUntouched) return () => false;
+    const known = new Set(
+      this.#histories()
+        .filter(lastOperation)
+        .map(({ id }) => id),
+    );
+    return (resource) => this.#stops.has(resource) || !known.has(resource);
   }
 
   /** To be called each time that the watchdog is due to be fed. */
   tick(): void {
     const { cib, effects, executor, lease, membership, now, options } = this.#parts;
+    if (executor.local.services.length > 0 || wasLeftRunning(this.#parts))
+      this.#hasHadServices = true;
     if (!lease.isInEffect || lease.isHeld) {
       this.#heldSinceMs ??= now.monotonicMs;
       this.#stops.clear();
@@ -164,7 +199,9 @@ export class Emptying {
    * seen proves nothing any more.
    */
   operationBegins(request: OperationRequest): void {
+    if (this.#parts.executor.local.services.length > 0) this.#hasHadServices = true;
     if (!bringsUp(request)) return;
+    this.#hasHadServices = true;
     const { isHeld, isInEffect } = this.#parts.lease;
     assert(
       request.action !== "start" || isHeld || !isInEffect,
@@ -187,7 +224,7 @@ export class Emptying {
     if (!seeksLeftovers || round === null || userData !== round.number + OWN_PROBE) return;
     const tries = (round.findings.get(resource)?.tries ?? 0) + 1;
     round.findings.set(resource, {
-      doubt: doubtIn(result),
+      doubt: this.#mayRun()(resource) || isActive(result) ? doubtIn(result) : null,
       atMs: this.#parts.now.monotonicMs,
       tries,
     });
@@ -216,9 +253,12 @@ export class Emptying {
     const isStopping = this.#work() !== null;
     const isDue = ({ doubt, atMs, tries }: Finding): boolean =>
       doubt !== null && tries < AGAIN.times && now.monotonicMs - atMs >= AGAIN.afterMs;
+    // The others could only find a copy that somebody has started by hand, and must not take the needed probes' turn.
+    const isNeeded = this.doubt() === null ? () => true : this.#mayRun();
     for (const probe of this.#probes(round)) {
       if (isStopping && probe.agent.class !== "ocf") continue;
       const finding = round.findings.get(probe.resource);
+      if (finding === undefined && !isNeeded(probe.resource)) continue;
       if (later.has(probe.resource) || (finding !== undefined && !isDue(finding))) continue;
       const own = {
         userData: round.number + OWN_PROBE,
@@ -238,6 +278,11 @@ function requestOf(xml: string): OperationRequest {
   const { resource, timeoutMs, parameters } = readAction(parsed.value);
   const { id, longId: _, ...agent } = resource!;
   return { ...PROBE, resource: id, agent, timeoutMs, parameters, userData: "" };
+}
+
+function allowsMigration(cib: Element): boolean {
+  const pairs = cib.first("configuration")?.descendants("nvpair") ?? [];
+  return pairs.some((pair) => pair.get("name") === "allow-migrate" && isTrue(pair.get("value")));
 }
 
 function isService({ agent }: OperationRequest): boolean {

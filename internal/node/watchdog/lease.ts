@@ -6,7 +6,7 @@ import { LEASE_ATTRIBUTE, leaseMs, PROOF_ATTRIBUTE } from "../../sbd/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { recordLastingProof } from "./lasting-proof.ts";
-import { QuorumLoss } from "./quorum-loss.ts";
+import { LivingOn } from "./living-on.ts";
 
 /** A question that the ring has not answered within this time is asked again. */
 const ANSWER_MS = 2_000;
@@ -20,7 +20,7 @@ export class Lease {
   /** The last moment at which this node's ring is known to have had all its members, and quorum. */
   confirmedMs = -Infinity;
   readonly #parts: Parts;
-  readonly quorumLoss: QuorumLoss;
+  readonly livingOn: LivingOn;
   #isConfigured = false;
   /** With `two_node`, both sides of a split have quorum. */
   #isExclusive = true;
@@ -35,7 +35,7 @@ export class Lease {
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.quorumLoss = new QuorumLoss(parts);
+    this.livingOn = new LivingOn(parts);
   }
 
   /** This node is fenced by its watchdog alone, and its ring and all its peers know these rules. */
@@ -69,6 +69,24 @@ export class Lease {
     return (
       membership.quorum?.quorate === true && now.monotonicMs < this.confirmedMs + this.lengthMs
     );
+  }
+
+  /**
+   * How long the DC waits for the engine of an unseen node whose ring runs; undefined: as configured. Every loss of quorum
+   * makes such a node unseen again, and nothing starts until it is fenced. Waiting for its watchdog
+   * does that node no harm, but a fence device would restart it whenever it is slow to boot.
+   */
+  get pendingMs(): number | undefined {
+    const { cib, membership } = this.#parts;
+    if (membership.quorum?.quorate !== true) return undefined;
+    const properties = propertiesOf(this.#parts);
+    if (!this.isInEffect || properties.configured("node-pending-timeout") !== undefined)
+      return undefined;
+    const resources = cib.first("configuration")?.first("resources");
+    const hasDevice = ["primitive", "template"]
+      .flatMap((kind) => resources?.descendants(kind) ?? [])
+      .some((each) => each.get("class") === "stonith" && each.get("type") !== "fence_watchdog");
+    return hasDevice ? undefined : Math.max(1_000, properties.get("dc-deadtime"));
   }
 
   doubt(): string | null {
@@ -164,7 +182,7 @@ export class Lease {
       this.#isProofDue = false;
       recordLastingProof(this.#parts);
     }
-    this.quorumLoss.tick();
+    this.livingOn.tick();
     if (group.synced) this.#announce();
     if (now.monotonicMs - this.#askedMs > ANSWER_MS) this.ask();
     for (const transitionKey of this.#refused.splice(0))

@@ -8,8 +8,8 @@ import type { Resource } from "../model/resource.ts";
 import { currentNode } from "../model/resource-state.ts";
 import type { WorkingSet } from "../model/working-set.ts";
 import { linkActions } from "../orderings/links.ts";
+import { addErasedInstances } from "./erased-instances.ts";
 import { type Notice, type NotifyEntry, noticeOf, notifyKey } from "./pseudo-actions.ts";
-import { addUnannounced } from "./unannounced.ts";
 
 /** Fills the notifications of a clone and makes the operations that deliver them. */
 export function createCloneNotifications(ws: WorkingSet, clone: Resource): void {
@@ -17,7 +17,7 @@ export function createCloneNotifications(ws: WorkingSet, clone: Resource): void 
     const notice = noticeOf(clone, task);
     if (notice === null) continue;
     collect(clone, notice, true);
-    addUnannounced(ws, clone, notice);
+    addErasedInstances(ws, clone, notice);
     addKeys(ws, clone, notice);
     createOperations(ws, clone, notice);
   }

@@ -109,9 +109,14 @@ test.each<[string, (site: WatchdogSite) => unknown]>([
       site.cluster.world.arrive("node3", "app", 0);
     },
   ],
-  ["the probe of app has failed", (site) => site.strike("agent node3/app/monitor rc=1")],
-  ["the state of app is not known", (site) => site.strike("agent node3/app/monitor takes=50000")],
-  ["have not been probed", (site) => site.strike("scheduler node3 takes=50000")],
+  [
+    "have not been probed",
+    (site) => {
+      site.strike("kill-engine node3", 500);
+      site.cluster.run(5_000);
+      site.strike("scheduler node3 takes=50000");
+    },
+  ],
   ["may be migrating", (site) => site.strike("meta app allow-migrate true")],
   ["it uses DLM", ({ cluster }) => Object.assign(cluster.machine("node3"), { usesDlm: true })],
   ["app was started by hand", ({ cluster }) => cluster.machine("node3").forcedStarts.add("app")],
@@ -126,6 +131,19 @@ test.each<[string, (site: WatchdogSite) => unknown]>([
   site.strike("isolate node3");
   expect(secondsUntil(site, () => site.resets.includes("node3"))).toBeLessThan(19);
   expect(site.cluster.log.find((line) => line.includes("takes this machine down"))).toContain(
+    reason,
+  );
+});
+
+test.each([
+  ["the probe of app has failed", "agent node1/app/monitor rc=1"],
+  ["the state of app is not known", "agent node1/app/monitor takes=50000"],
+])("a node that is cut off and has stopped its service is reset: %s", (reason, line) => {
+  const site = siteOf();
+  site.strike(`during app/stop ${line}`);
+  site.strike("isolate node1");
+  expect(secondsUntil(site, () => site.resets.includes("node1"))).toBeLessThan(19);
+  expect(site.cluster.log.find((each) => each.includes("takes this machine down"))).toContain(
     reason,
   );
 });
@@ -578,23 +596,20 @@ test("a node whose ring runs without its engine holds up nobody after a restart 
   expect([site.cluster.machine("node3").lives, site.cluster.world.violations]).toEqual([1, []]);
 });
 
-test.each([
-  [60_000, 0, 2],
-  [660_000, 20, 45],
-])(
-  "a confirmation by hand without quorum, %d ms ago: services start after %d to %d s",
-  (agoMs, least, most) => {
-    const site = siteOf();
-    const { cluster } = site;
-    site.strike("power-off node2 node3");
-    cluster.run(30_000);
-    for (const node of ["node2", "node3"]) cluster.call("node1", "fenceConfirm", { node });
-    cluster.run(agoMs);
-    for (const nodeId of [2, 3]) cluster.ring.files.remove(nodeId);
-    cluster.ring.reload();
-    expect(secondsUntil(site, isServing(site))).toBeWithin(least, most);
-  },
-);
+test("a confirmation by hand without quorum is forgotten, since that node may boot on the other side", () => {
+  const site = siteOf({ nodes: 2 });
+  const { cluster } = site;
+  site.strike("agent node2/app/stop takes=55000");
+  site.strike("split-off node1", 120_000);
+  cluster.run(20_000);
+  site.strike("power-off node2", 15_000);
+  cluster.call("node1", "fenceConfirm", { node: "node2" });
+  cluster.run(100_000);
+  expect(site.holder).toBe("node2");
+  site.strike("split-off node2");
+  cluster.run(90_000);
+  expect([cluster.world.violations, site.holder]).toEqual([[], "node1"]);
+});
 
 test("nodes that boot at the same moment know each other's proofs", () => {
   const site = siteOf({ seed: 1138 });
