@@ -111,6 +111,8 @@ export const NodeReport = z.object({
   missingAlerts: texts,
   /** Whether sendmail or mail is installed. */
   canMail: z.boolean().optional(),
+  /** It runs under a hypervisor, and not in a container. */
+  isVirtual: z.boolean().optional(),
   /** `uuids` has one for each disk whose header could be read and has one. */
   sbd: z.object({
     disks: texts,

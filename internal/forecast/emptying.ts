@@ -5,11 +5,12 @@ import { type Message, nameList, say } from "../messages/mod.ts";
 import { LEASE_ATTRIBUTE } from "../sbd/mod.ts";
 import { lookOf, type Node, primitivesOf, schedule, type WorkingSet } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { walkGraph } from "./walk.ts";
+import { timesTaken } from "./results.ts";
+import { type OrderedAction, walkGraph } from "./walk.ts";
 
 /** What keeps a node from proving that it is empty. */
 interface ResetCause {
-  kind: "policy" | "not-stopped" | "dlm" | "migration";
+  kind: "policy" | "not-stopped" | "dlm" | "migration" | "slow-stops";
   resources: string[];
 }
 
@@ -17,14 +18,25 @@ export function hasLease({ attributes }: Node): boolean {
   return attributes.has(LEASE_ATTRIBUTE);
 }
 
-/** Null if the node lives on when it is alone without quorum. Its stops are taken to be quick, and to succeed. */
-export function resetCause(working: WorkingSet, node: Node): ResetCause | null {
+/** Of the watchdog's timeout, this much goes to its last feeding, the decision and the probes. */
+const NOT_FOR_STOPS_MS = 1_000;
+
+/**
+ * Null if the node lives on when it is alone without quorum. Its stops are taken to succeed, and to last as long as
+ * the history of any node says. Those that it does not have count as quick, and so do all without `watchdogMs`.
+ */
+export function resetCause(
+  working: WorkingSet,
+  node: Node,
+  watchdogMs = Infinity,
+): ResetCause | null {
   if (!stopsWithoutQuorum(working.properties.get("no-quorum-policy") ?? "stop"))
     return { kind: "policy", resources: [] };
-  const staying = notStopped(working, node);
+  const { staying, slow, tookMs } = emptyingOf(working, node);
   if (staying.length > 0) return { kind: "not-stopped", resources: staying };
   const dlm = node.active.filter(({ xml }) => xml.get("type") === "controld");
   if (dlm.length > 0) return { kind: "dlm", resources: dlm.map(({ configId }) => configId) };
+  if (tookMs > watchdogMs - NOT_FOR_STOPS_MS) return { kind: "slow-stops", resources: slow };
   const { cib, options, resources } = working;
   if (!resources.flatMap(primitivesOf).some(({ allowMigrate }) => allowMigrate)) return null;
   const others = statesOf(cib).filter(({ id }) => id !== node.id);
@@ -32,17 +44,44 @@ export function resetCause(working: WorkingSet, node: Node): ResetCause | null {
   return arriving.length === 0 ? null : { kind: "migration", resources: arriving };
 }
 
-function notStopped({ cib, options }: WorkingSet, { name, id, active }: Node): string[] {
-  if (active.length === 0) return [];
+/** What would not be stopped; how long the longest chain of stops would take, and the resources in it. */
+function emptyingOf(
+  { cib, options }: WorkingSet,
+  { name, id, active }: Node,
+): { staying: string[]; slow: string[]; tookMs: number } {
+  if (active.length === 0) return { staying: [], slow: [], tookMs: 0 };
   const known = { feedsWatchdog: true, quorumLost: true, stopsAll: true };
   const { working, graph } = schedule(schedulerInput(alone(cib, id), known), options);
-  const stopped = walkGraph(graph, () => true)
+  const done = walkGraph(graph, () => true);
+  const stopped = done
     .filter(({ action }) => action.operation === "stop" && action.node === name)
     .flatMap(({ action }) => [action.resource?.id, action.resource?.longId]);
   const staying = (working.nodesByName.get(name)?.active ?? []).filter(
     (each) => !each.fenceDevice && !stopped.includes(each.id),
   );
-  return [...new Set(staying.map(({ configId }) => configId))];
+  return {
+    staying: [...new Set(staying.map(({ configId }) => configId))],
+    ...longestChain(done, timesTaken(cib)),
+  };
+}
+
+function longestChain(
+  actions: readonly OrderedAction[],
+  times: ReadonlyMap<string, number>,
+): { slow: string[]; tookMs: number } {
+  type Chain = { slow: string[]; tookMs: number };
+  const longest = (all: Chain[]): Chain =>
+    all.reduce((a, b) => (b.tookMs > a.tookMs ? b : a), { slow: [], tookMs: 0 });
+  const chains = new Map<number, Chain>();
+  for (const { action, inputs } of actions) {
+    const { slow, tookMs } = longest(inputs.map((input) => chains.get(input)!));
+    const id = action.kind === "rsc_op" ? action.resource?.id : undefined;
+    const ownMs = times.get(`${id} ${action.operation}`) ?? 0;
+    // Quick ones would only hide the cause.
+    const named = ownMs < NOT_FOR_STOPS_MS / 2 ? slow : [...new Set([...slow, id!])];
+    chains.set(action.id, { slow: named, tookMs: tookMs + ownMs });
+  }
+  return longest([...chains.values()]);
 }
 
 function alone(cib: Element, nodeId: string): Element {
@@ -56,11 +95,12 @@ function alone(cib: Element, nodeId: string): Element {
 /** The nodes with a lease that would be reset if each were alone, by cause. */
 export function switchRestartResets(
   working: WorkingSet,
+  watchdogMs?: number,
 ): { kind: ResetCause["kind"]; nodes: string[]; resources: string[]; text: Message }[] {
   const members = working.nodes.filter((node) => node.online && hasLease(node));
   // A single node keeps its quorum.
   const causes = (working.nodes.length < 2 ? [] : members).flatMap((node) => {
-    const cause = resetCause(working, node);
+    const cause = resetCause(working, node, watchdogMs);
     return cause === null ? [] : { ...cause, node: node.name };
   });
   return [...Map.groupBy(causes, ({ kind }) => kind)].map(([kind, all]) => {

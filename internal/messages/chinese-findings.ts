@@ -504,6 +504,13 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
     "失去法定人数的节点只有在能证明自己未运行任何服务时才能继续运行。其他节点必须重新启动后才能再次提供服务。",
   "watchdog-resets-node.next":
     "如果原因是维护模式，请在进行任何网络作业之前结束维护。为集群配置第二个网络，可在一台交换机重启时保持法定人数。",
+  "watchdog-resets-node.slow-stops":
+    "请加快这些停止操作，或将 SBD_WATCHDOG_TIMEOUT 提高到它们的总时长以上；当前为 {seconds} 秒。为集群配置第二个网络，可在一台交换机重启时保持法定人数。",
+  "watchdog-in-virtual-machine.effect":
+    "如果虚拟机监控程序暂停某个节点的时间超过一次故障转移，随后又恢复它，其服务会在几秒内重复运行。",
+  "watchdog-in-virtual-machine.next":
+    "请关闭被暂停的节点，而不是恢复它。如果节点共享数据，请添加通过虚拟机监控程序工作的隔离设备：参见 'muster help fencing'。",
+  "watchdog-in-virtual-machine.text": "虚拟机 {nodes} 仅靠看门狗隔离，而虚拟机暂停时看门狗也会停止",
   "watchdog-unit-leaves-processes.effect":
     "如果节点失去法定人数时有进程残留，该节点会被复位。在其他任何停止之后，残留进程会与下一个副本同时运行。",
   "watchdog-unit-leaves-processes.next":

@@ -615,6 +615,14 @@ export const ENGLISH_FINDINGS = {
     "A node without quorum lives on only if it can prove that it runs nothing. The others have to boot before they can serve again.",
   "watchdog-resets-node.next":
     "If the cause is maintenance, end it before any work on the network. A second network for the cluster keeps the quorum while one switch restarts.",
+  "watchdog-resets-node.slow-stops":
+    "Make these stops quicker, or raise SBD_WATCHDOG_TIMEOUT above their sum; it is {seconds} s now. A second network for the cluster keeps the quorum while one switch restarts.",
+  "watchdog-in-virtual-machine.effect":
+    "If the hypervisor pauses a node for longer than a failover takes and then resumes it, its services run twice for some seconds.",
+  "watchdog-in-virtual-machine.next":
+    "Power a paused node off instead of resuming it. If the nodes share data, add a fence device that asks the hypervisor: see 'muster help fencing'.",
+  "watchdog-in-virtual-machine.text":
+    "Only a watchdog fences the virtual machines {nodes}, and it stands still when they are paused",
   "watchdog-unit-leaves-processes.effect":
     "If a process is left when its node loses quorum, that node is reset. After any other stop, the process runs on beside the next copy.",
   "watchdog-unit-leaves-processes.next":

@@ -67,6 +67,8 @@ export const ENGLISH_FORECASTS = {
   "forecast.reset-for.not-stopped":
     "the cluster would not stop {resources}, because of maintenance, is-managed=false or a failed stop",
   "forecast.reset-for.policy": "no-quorum-policy asks for that",
+  "forecast.reset-for.slow-stops":
+    "by their last recorded times, the stops of {resources} take about as long as the watchdog's timeout, or longer",
   "forecast.switch-restart-resets":
     "A loss of quorum, as in a restart of the network switch, would reset {nodes}: {why}",
   "forecast.watchdog-reset": "{node} would be reset by its watchdog: {why}.",

@@ -7,7 +7,7 @@ import { hasLease, switchRestartResets } from "../../forecast/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import { neededSyncMs } from "../../qdevice/mod.ts";
 import { PROOF_ATTRIBUTE, proofIn, resetWithinMs, type WatchdogProof } from "../../sbd/mod.ts";
-import type { Node } from "../../scheduler/mod.ts";
+import { type Node, primitivesOf } from "../../scheduler/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
 import { timersFor } from "../failures.ts";
 import type { Check } from "../types.ts";
@@ -25,6 +25,9 @@ function watched({ members, fencing, working }: Cluster): Node[] {
 function proofOf({ attributes }: Node): WatchdogProof | null {
   return proofIn(attributes.get(PROOF_ATTRIBUTE));
 }
+
+/** These fence devices count on the node's own watchdog too. */
+const SELF_FENCING = new Set<string | null>(["fence_watchdog", "fence_sbd"]);
 
 const proveCommand = (node: string): string => shell`muster drill --fence ${node} --prove-watchdog`;
 
@@ -111,9 +114,34 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
     title: "nodes that a restart of the switch would reset in spite of their leases",
     basis: "computed",
     severity: "notice",
-    *find({ working }) {
-      for (const { kind, ...found } of switchRestartResets(working))
-        yield { subject: kind, ...found };
+    limit: 111,
+    *find(cluster) {
+      const { watchdogMs } = timersFor(cluster);
+      for (const { kind, ...found } of switchRestartResets(cluster.working, watchdogMs))
+        yield {
+          subject: kind,
+          ...found,
+          ...(kind === "slow-stops" && {
+            next: say("watchdog-resets-node.slow-stops", { seconds: watchdogMs / 1000 }),
+          }),
+        };
+    },
+  },
+  {
+    id: "watchdog-in-virtual-machine",
+    about: "fencing",
+    title: "a virtual machine that only its own watchdog fences, which a pause stops too",
+    basis: "observed",
+    severity: "notice",
+    limit: 110,
+    *find({ reports, working }) {
+      const { haveWatchdog, fencingEnabled } = working.config;
+      const hasOtherDevice = working.resources
+        .flatMap(primitivesOf)
+        .some(({ fenceDevice, xml }) => fenceDevice && !SELF_FENCING.has(xml.get("type")));
+      const nodes = reports.filter(({ isVirtual }) => isVirtual).map(({ node }) => node);
+      if (haveWatchdog && fencingEnabled && !hasOtherDevice && nodes.length > 0)
+        yield { nodes, text: say("watchdog-in-virtual-machine.text", { nodes: nameList(nodes) }) };
     },
   },
   {

@@ -20,7 +20,7 @@ import {
 import { addressNames, type ConfSection, confFingerprint } from "../../corosync-conf/mod.ts";
 import { isExecutable } from "../../host/agents/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { Paths, rootPrefix, underRoot, within } from "../../host/os/mod.ts";
+import { isVirtualMachine, Paths, rootPrefix, underRoot, within } from "../../host/os/mod.ts";
 import { readSettings, splitDevices, timeoutsInDump } from "../../sbd/mod.ts";
 import { unpackConstraints, unpackStatus } from "../../scheduler/mod.ts";
 import type { Questions } from "../../status/mod.ts";
@@ -112,6 +112,7 @@ export async function nodeReport(
     devices,
     missingAlerts: plan.alerts.filter((path) => path.startsWith("/") && !isExecutable(path)),
     canMail: mailProgram() !== null,
+    isVirtual: isVirtualMachine(),
     sbd,
     findings: [
       ...runChecks(TAKE_OVER_CHECKS, facts),

@@ -14,3 +14,4 @@ export { statFields } from "./process-stat.ts";
 export { random } from "./random.ts";
 export { forgetZone, localNow, localOffset } from "./time-zone.ts";
 export { useClusterUmask, useUmask } from "./umask.ts";
+export { isVirtualMachine } from "./virtual.ts";

@@ -1,6 +1,9 @@
 /** A node that empties itself and lives on looks like one that has booted, and none is reset without a reason. */
 import { describe, expect, setDefaultTimeout, test } from "bun:test";
+import { switchRestartResets } from "../../../internal/forecast/mod.ts";
+import { unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { meta, monitor, primitive } from "../../simulator/configuration.ts";
+import { INIT_WATCHDOG_MS } from "../../simulator/watchdogs/init.ts";
 import { WatchdogSite } from "./watchdog-site.ts";
 
 setDefaultTimeout(120_000);
@@ -164,4 +167,23 @@ describe("an engine that has just started", () => {
     site.cluster.run(1_000);
     expect(resetsAfterRestart(site)).toEqual(["node1"]);
   });
+});
+
+test.each([
+  [2_500, ["node1"]],
+  [2_000, []],
+])("four stops of %d ms in a group: the forecast names the resets %j", (takesMs, resets) => {
+  const members = [1, 2, 3, 4].map((at) => primitive(`w${at}`, "")).join("");
+  const home = '<rsc_location id="home" rsc="g" node="node3" score="50"/>';
+  const site = siteWith(`<group id="g">${members}</group>`, home);
+  const { cluster } = site;
+  site.strike(`agent */w*/stop takes=${takesMs}`);
+  site.strike("ban g node2");
+  site.strike("ban g node3");
+  cluster.run(20_000);
+  const { node, clockMs: nowMs } = cluster.machine("node1");
+  const named = switchRestartResets(unpackStatus(node!.cib, { nowMs }), INIT_WATCHDOG_MS);
+  site.strike("isolate all");
+  cluster.run(30_000);
+  expect([named.flatMap(({ nodes }) => nodes), site.resets]).toEqual([resets, resets]);
 });

@@ -532,6 +532,14 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     },
   ],
   [
+    "watchdog-in-virtual-machine",
+    {
+      ...watchdogs("#watchdog-lease=9000 #watchdog-proof=5000"),
+      fenceAgent: "fence_watchdog",
+      report: { isVirtual: true },
+    },
+  ],
+  [
     "watchdog-unit-leaves-processes",
     {
       ...watchdogs("#watchdog-lease=9000 #watchdog-proof=5000"),
