@@ -2,6 +2,7 @@
 import { expect, test } from "bun:test";
 import {
   awaitedSlots,
+  type Election,
   elect,
   forkOf,
   lsnNumber,
@@ -13,6 +14,7 @@ import {
   parsePromotion,
   positionText,
   recordEnd,
+  recordOfPromotion,
   type Situation,
   type Slot,
   segmentOf,
@@ -198,6 +200,15 @@ test("an order promotes a timeline from outside only if no node of the cluster's
   expect(verdict(THREE, [own])).toBe("waiting a,b,c");
   expect(verdict(THREE, [own], { ordered: true })).toBe("unproven");
   expect(verdict(THREE, [own, "b used 7 4 9 4"], { ordered: true })).toBe("behind");
+});
+
+test("a promotion skips the timelines of its database of which any node has heard", () => {
+  const lines = ["a 4 used 7 4 90 4", "b 4 used 7+outside 6 99 6", "c 4 used 8 9 99 9"];
+  const positions = lines.map((line) => parsePosition(line[0]!, line.slice(2), 4)!);
+  const situation = { record: parsePromotion(THREE), positions } as Situation;
+  const election = { verdict: "proven", best: ["a"], voters: ["a"], needed: [] } as Election;
+  const options = { active: ["a", "b", "c"], resumes: false };
+  expect(recordOfPromotion(positions[0]!, situation, election, options).timeline).toBe(7);
 });
 
 test("a node of 0.5.0 reads our usual position, and takes one from outside for another database", () => {

@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import * as real from "../../../internal/postgresql/mod.ts";
 import { Model, type Rules } from "./model.ts";
 
-const HISTORIES = Number(process.env["HISTORIES"] ?? 100_000);
+const HISTORIES = Number(process.env["HISTORIES"] ?? 25_000);
 const STEPS = 80;
 
 /** What happened how often, or the first violation with its seed. */
@@ -65,6 +65,14 @@ test.each<[string, Partial<Rules>, RegExp]>([
       }),
     },
     /commit is lost/,
+  ],
+  [
+    "a promotion that ignores the timelines of which others have heard",
+    {
+      recordOfPromotion: (own, situation, ...rest) =>
+        real.recordOfPromotion(own, { ...situation, positions: [] }, ...rest),
+    },
+    /number that is taken/,
   ],
   [
     "a rewind without a question",

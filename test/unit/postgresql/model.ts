@@ -307,6 +307,11 @@ export class Model {
     const active = this.#nodes.filter(({ isUp }) => isUp).map(({ name }) => name);
     const own = situation.positions.find((each) => each.node === node.name)!;
     const record = this.#rules.recordOfPromotion(own, situation, election, { active, resumes });
+    // Two histories under one name could not both be archived, and a server never fetches one that it has.
+    ensure(
+      resumes || situation.positions.every((each) => each.newestHistory < record.timeline),
+      "a timeline gets a number that is taken",
+    );
     if (own.origin === "outside" && this.#record !== null) this.#adopted = record.timeline;
     this.#record = real.parsePromotion(real.promotionText(record));
     this.#forsaken.push(...this.#acknowledged.filter((id) => !data.log.includes(id)));
