@@ -73,7 +73,7 @@ function perform({ action, node, dir }: Options): number {
 }
 
 function powerOn(sandbox: Sandbox, node: SandboxNode): void {
-  if (!isUp(sandbox, node)) bootNode(sandbox, node);
+  if (sandbox.staysOff !== true && !isUp(sandbox, node)) bootNode(sandbox, node);
 }
 
 function requireSandbox(dir: string): Sandbox {

@@ -88,6 +88,7 @@ const forms: Record<string, Form> = {
         type: "boolean",
         description: "with a quorum device; its machine is the NODE 'arbitrator'",
       },
+      "stay-off": { type: "boolean", description: "a fenced node stays off until 'boot'" },
       ...OPTIONS,
     },
     ignoresSurplus: true,
@@ -95,7 +96,8 @@ const forms: Record<string, Form> = {
       const nodes = wholeNumber(args.nodes, "nodes", 1, MAX_NODES);
       const net = wholeNumber(args.net, "net", 1, 254);
       const port = wholeNumber(args.port, "port", 1024, 65535);
-      await up(folder(args), { nodes, net, port, qdevice: args.qdevice }, say);
+      const kind = { qdevice: args.qdevice, staysOff: args["stay-off"] };
+      await up(folder(args), { nodes, net, port, ...kind }, say);
     },
   }),
   exec: form({

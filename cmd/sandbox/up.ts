@@ -23,20 +23,22 @@ import { waitUntilFormed } from "./wait.ts";
 /** The options of `up`; undefined where none was given. */
 type Wishes = Record<"nodes" | "net" | "port", number | undefined> & {
   qdevice?: boolean | undefined;
+  staysOff?: boolean | undefined;
 };
 
 /** Makes the sandbox, or takes the one that is there, and starts every node. Returns when the cluster has formed. */
 export async function up(dir: string, wishes: Wishes, say: (line: string) => void): Promise<void> {
   const old = loadSandbox(dir, Number.POSITIVE_INFINITY);
-  const plan =
-    old ??
-    planSandbox(
+  const plan = old ?? {
+    ...planSandbox(
       dir,
       wishes.nodes ?? 3,
       wishes.net ?? 48,
       wishes.port ?? 5405,
       wishes.qdevice === true,
-    );
+    ),
+    ...(wishes.staysOff === true && { staysOff: true }),
+  };
   if (old !== null) {
     refuseIfUp(old);
     refuseIfOther(old, wishes);
@@ -94,11 +96,13 @@ function refuseIfUp(old: Sandbox): void {
   );
 }
 
-function refuseIfOther({ dir, nodes, port, arbitrator }: Sandbox, wishes: Wishes): void {
-  if (wishes.qdevice === true && arbitrator === undefined)
-    throw new SandboxError(
-      `the sandbox in ${dir} was made without --qdevice: remove it first with 'muster sandbox down'`,
+function refuseIfOther({ dir, nodes, port, arbitrator, staysOff }: Sandbox, wishes: Wishes): void {
+  const without = (option: string): SandboxError =>
+    new SandboxError(
+      `the sandbox in ${dir} was made without ${option}: remove it first with 'muster sandbox down'`,
     );
+  if (wishes.qdevice === true && arbitrator === undefined) throw without("--qdevice");
+  if (wishes.staysOff === true && staysOff !== true) throw without("--stay-off");
   const made: Wishes = { nodes: nodes.length, net: Number(nodes[0]?.address.split(".")[1]), port };
   for (const name of ["nodes", "net", "port"] as const) {
     if (wishes[name] === undefined || wishes[name] === made[name]) continue;

@@ -32,7 +32,7 @@ function server(): Promise<string | null> {
 
 setDefaultTimeout(300_000);
 beforeAll(async () => {
-  cluster.sandbox("up", "--nodes", "2", "--net", NET);
+  cluster.up(2);
   await cluster.untilOnline(2, 60_000);
   const file = join(scratch, "web.yaml");
   writeFileSync(

@@ -41,6 +41,8 @@ test("a node is killed; the incident file tells why what was done, and replays t
       const now = holder(cluster, witness);
       return now !== null && now !== victim;
     });
+    expect(cluster.pid(victim, "supervisor")).toBeNull();
+    cluster.sandbox("boot", victim);
     await cluster.untilOnline(3, 60_000);
 
     const history = (...more: string[]) =>

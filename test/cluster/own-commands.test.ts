@@ -36,7 +36,7 @@ async function muster(line: string) {
 
 setDefaultTimeout(300_000);
 beforeAll(async () => {
-  cluster.sandbox("up", "--nodes", "2", "--net", cluster.net, "--port", "5910");
+  cluster.up(2, "--port", "5910");
   await cluster.untilOnline(2, 60_000);
   const file = (resources: string) =>
     `resource-defaults: {resource-stickiness: 100}\nresources:\n${resources}`;

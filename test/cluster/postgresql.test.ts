@@ -2,7 +2,7 @@
  * ocf:muster:postgresql with real servers in a sandbox, step by step on one database. POSTGRESQL_BINDIR names the programs; by
  * default they are Debian's newest. test/lab/database-faults.ts and database-life.ts try it on machines.
  */
-import { expect, test } from "bun:test";
+import { afterAll, expect, test } from "bun:test";
 import {
   appendFileSync,
   copyFileSync,
@@ -19,7 +19,7 @@ import { userInfo } from "node:os";
 import { dirname, join } from "node:path";
 import type { Overview } from "../../internal/status/mod.ts";
 import { Cluster } from "../harness/cluster.ts";
-import { POSTGRESQL_BINDIR as BINDIR } from "../harness/postgresql.ts";
+import { POSTGRESQL_BINDIR as BINDIR, POSTGRESQL_VERSION } from "../harness/postgresql.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const NET = Number(process.env["POSTGRESQL_NET"] ?? 110);
@@ -134,12 +134,8 @@ class Database {
     this.written.push(this.#last);
   }
 
-  /**
-   * Cuts the primary's power, and returns the standby that takes over. The node stays off until then: a sandbox's node boots
-   * within seconds, and a primary that is back before the election has the longest log, so it rightly wins.
-   */
+  /** Cuts the primary's power, and returns the standby that takes over. The node then boots. */
   async failOver(primary: string): Promise<string> {
-    this.must("pcs", "property", "set", "stonith-action=off");
     this.cluster.sandbox("kill", primary);
     const standbys = NODES.filter((node) => node !== primary);
     let next: string | undefined;
@@ -147,7 +143,6 @@ class Database {
       next = standbys.find((node) => this.sql(node, "select pg_is_in_recovery()") === "f");
       return next !== undefined;
     });
-    this.must("pcs", "property", "set", "stonith-action=");
     this.cluster.sandbox("boot", primary);
     return next!;
   }
@@ -330,7 +325,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
       clients.push(connect("app"));
       return db.sql(primary, "select count(*) from pg_stat_activity where usename = 'app'") === "9";
     });
-    if (Number(db.sql(primary, "show server_version_num")) >= 160000)
+    if (POSTGRESQL_VERSION >= 16)
       await db.until(
         "pg_rewind could connect",
         () => db.run("psql", ...db.psql(primary, "muster_replication", "select 1")) === "1",
@@ -370,12 +365,15 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     expect(db.sql(stray, "select to_regclass('experiment')")).toBe("");
   },
 
-  async "a slot follows the primary from version 17 on, and any other is reported"(db) {
-    const [primary, next] = await db.whole();
+  async "a slot that would not follow the primary is reported"(db) {
+    const [primary] = await db.whole();
     db.sql(primary, "select pg_create_physical_replication_slot('backups', true)");
     expect(await db.finding("database-slots-stay")).toContain(`${primary}: backups`);
     db.sql(primary, "select pg_drop_replication_slot('backups')");
-    if (Number(db.sql(primary, "show server_version_num")) < 170000) return;
+  },
+
+  async "from version 17 on, a slot follows the primary"(db) {
+    const [primary, next] = await db.whole();
     const changes =
       "select count(*) from pg_logical_slot_get_changes('changes', null, null) where data like '%INSERT%'";
     db.sql(
@@ -402,7 +400,6 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
 
   async "from version 17 on, a slot that a crash has lost is reported"(db) {
     const [primary] = await db.whole();
-    if (Number(db.sql(primary, "show server_version_num")) < 170000) return;
     const create =
       "select pg_create_logical_replication_slot('unread', 'test_decoding', failover => true)";
     db.sql(primary, create);
@@ -428,7 +425,6 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
 
   async "from version 17 on, a subscriber gets every row through two crashes"(db) {
     let [primary] = await db.whole();
-    if (Number(db.sql(primary, "show server_version_num")) < 170000) return;
     const home = db.home("subscriber");
     db.run("initdb", "-N", "-D", join(home, "data"));
     const settings = [
@@ -481,7 +477,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
       db.sql(node, "select pg_walfile_name(pg_current_wal_lsn())");
     // As a primary leaves it that has crashed right after its promotion.
     writeFileSync(join(db.home("archive"), `${present(primary)}.partial`), "");
-    db.cluster.sandbox("kill", primary);
+    await db.failOver(primary);
     const [promoted] = await db.whole();
     await db.archive(promoted);
     db.write(promoted);
@@ -523,11 +519,7 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
       return existsSync(hanging);
     });
     writeFileSync(join(db.home(primary), "data/postgresql.auto.conf"), "");
-    // At the same time: otherwise the second could help to fence the first, which would then boot and bring quorum back.
-    const { muster, dir } = db.cluster;
-    await Promise.all(
-      standbys.map((node) => Bun.$`${muster} sandbox kill --dir ${dir} ${node}`.quiet()),
-    );
+    for (const node of standbys) db.cluster.sandbox("kill", node);
     const hasStopped = (): boolean => {
       const { output } = db.cluster.exec(primary, "cibadmin", "--query", "--scope", "status");
       return /id="db_last_0"[^>]* operation="stop"[^>]* rc-code="0"/.test(output);
@@ -608,35 +600,40 @@ function clusterOfOwner(scratch: string): Cluster {
   return new Cluster(wrapper, join(scratch, "sandbox"), `${NET}`);
 }
 
-async function live(db: Database): Promise<void> {
-  db.cluster.sandbox("up", "--nodes", "3", "--net", `${NET}`);
-  for (const [name, step] of Object.entries(STEPS).filter(
-    ([name], at) => at === 0 || ONLY.test(name),
-  )) {
-    await step(db).catch((error: unknown) => {
-      console.error(db.cluster.exec("node1", "crm_mon", "-1A").output);
-      for (const node of NODES)
-        console.error(
-          `${Bun.spawnSync(["sh", "-c", `tail -n 25 ${db.home(node)}/data/log/*`]).stdout}`,
-        );
-      throw new Error(name, { cause: error });
-    });
-    console.log(`ok: ${name}`);
-  }
+let started: Database | undefined;
+let failed: string | undefined;
+
+function start(): Database {
+  // The owner has to reach it, which the folder of the other tests does not allow.
+  started = new Database(clusterOfOwner(mkdtempSync("/tmp/muster-postgresql-")));
+  started.cluster.up(3);
+  return started;
 }
 
-test.skipIf(!existsSync(join(BINDIR, "postgres")))(
-  "the life of a database on three nodes",
-  async () => {
-    // The owner has to reach it, which the folder of the other tests does not allow.
-    const scratch = mkdtempSync("/tmp/muster-postgresql-");
-    const cluster = clusterOfOwner(scratch);
-    try {
-      await live(new Database(cluster));
-    } finally {
-      cluster.sandbox("down");
-      rmSync(scratch, { recursive: true });
-    }
-  },
-  1_800_000,
-);
+afterAll(() => {
+  if (started === undefined) return;
+  started.cluster.sandbox("down");
+  rmSync(dirname(started.cluster.dir), { recursive: true });
+}, LIMIT_MS);
+
+for (const [at, [name, step]] of Object.entries(STEPS).entries()) {
+  const leastVersion = Number(/^from version (\d+) on/.exec(name)?.[1] ?? 13);
+  test.skipIf(POSTGRESQL_VERSION < leastVersion || (at > 0 && !ONLY.test(name)))(
+    name,
+    async () => {
+      if (failed !== undefined) throw new Error(`the database is spoilt by the step: ${failed}`);
+      const db = started ?? start();
+      failed = name;
+      await step(db).catch((error: unknown) => {
+        console.error(db.cluster.exec("node1", "crm_mon", "-1A").output);
+        for (const node of NODES)
+          console.error(
+            `${Bun.spawnSync(["sh", "-c", `tail -n 25 ${db.home(node)}/data/log/*`]).stdout}`,
+          );
+        throw error;
+      });
+      failed = undefined;
+    },
+    900_000,
+  );
+}

@@ -69,11 +69,20 @@ test(`processes killed at random (seed ${SEED}, ${ROUNDS} rounds)`, async () => 
       const pid = cluster.pid(node, what);
       if (pid === null) throw new Error(`${what} does not run on ${node}`);
       console.log(`round ${round}: kill ${what} (${pid}) on ${node}, then wait ${delayMs} ms`);
+      const witness = NODES.find((each) => each !== node)!;
+      const fencings = (): number =>
+        cluster.exec(witness, "stonith_admin", "--history", node).output.split("successful:")
+          .length;
+      const fencedBefore = fencings();
       // A killed supervisor stands for the power of the whole node.
       if (what === "supervisor") cluster.sandbox("kill", node);
       else process.kill(pid, "SIGKILL");
       await Bun.sleep(delayMs);
-      await until(`the cluster converges after ${what} on ${node}`, 90_000, () => settled(cluster));
+      await until(`the cluster converges after ${what} on ${node}`, 90_000, () => {
+        if (cluster.pid(node, "supervisor") === null && fencings() > fencedBefore)
+          cluster.sandbox("boot", node);
+        return settled(cluster);
+      });
       if (what === "engine") expect(trace.lines().slice(before)).toEqual([]);
       expect(trace.doubles()).toEqual([]);
     }

@@ -34,6 +34,11 @@ export class Cluster {
     return done.output;
   }
 
+  /** Makes the sandbox. A fenced node stays off until the test boots it, since its return would otherwise race with the test. */
+  up(nodes: number, ...options: string[]): void {
+    this.sandbox("up", "--nodes", `${nodes}`, "--net", this.net, "--stay-off", ...options);
+  }
+
   /** Runs a command on a node; the result is not judged. */
   exec(node: string, ...words: string[]): Outcome {
     return this.#run(["exec", "--dir", this.dir, node, "--", ...words]);

@@ -18,8 +18,7 @@ export async function withCluster(
   const scratch = mkdtempSync(join(tmpdir(), "muster-test-"));
   const cluster = new Cluster(musterBinary, join(scratch, "sandbox"), String(options.net));
   try {
-    const device = options.qdevice === true ? ["--qdevice"] : [];
-    cluster.sandbox("up", ...device, "--nodes", String(options.nodes ?? 3), "--net", cluster.net);
+    cluster.up(options.nodes ?? 3, ...(options.qdevice === true ? ["--qdevice"] : []));
     await body(cluster);
   } catch (error) {
     cluster.printLogs();

@@ -1,7 +1,7 @@
 /** The gate: what each release has to pass, within two hours on two cores. Each command runs in bash, from the top of the repository. */
 import { existsSync } from "node:fs";
 import { clusterOwner } from "../../internal/host/os/ownership.ts";
-import { POSTGRESQL_BINDIR } from "../harness/postgresql.ts";
+import { POSTGRESQL_VERSION } from "../harness/postgresql.ts";
 import { unusable } from "../lab/machines.ts";
 import { RELEASES } from "../upgrade/packages.ts";
 
@@ -26,9 +26,9 @@ const shared: Need = () =>
 const clusterUser: Need = () =>
   clusterOwner() === null ? "the user hacluster and the group haclient must exist" : null;
 const postgresql: Need = () =>
-  existsSync(`${POSTGRESQL_BINDIR}/postgres`)
+  POSTGRESQL_VERSION >= 17
     ? null
-    : "the package postgresql must be installed, or POSTGRESQL_BINDIR must name its programs";
+    : "PostgreSQL 17 or later must be installed, or POSTGRESQL_BINDIR must name its programs";
 export const programs = (...names: string[]): Need[] =>
   names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
 export const libraries = (...names: string[]): Need[] =>

@@ -19,6 +19,8 @@ export interface Sandbox {
   port: number;
   /** With `--qdevice`: the machine of corosync-qnetd, which listens on TCP `port`. */
   arbitrator?: SandboxNode;
+  /** With `--stay-off`: a fencing does not power its node on again. */
+  staysOff?: boolean;
 }
 
 export interface SandboxNode {
