@@ -205,7 +205,7 @@ test("an order promotes a timeline from outside only if no node of the cluster's
 test("a promotion skips the timelines of its database of which any node has heard", () => {
   const lines = ["a 4 used 7 4 90 4", "b 4 used 7+outside 6 99 6", "c 4 used 8 9 99 9"];
   const positions = lines.map((line) => parsePosition(line[0]!, line.slice(2), 4)!);
-  const situation = { record: parsePromotion(THREE), positions } as Situation;
+  const situation = { record: parsePromotion(THREE), positions } as unknown as Situation;
   const election = { verdict: "proven", best: ["a"], voters: ["a"], needed: [] } as Election;
   const options = { active: ["a", "b", "c"], resumes: false };
   expect(recordOfPromotion(positions[0]!, situation, election, options).timeline).toBe(7);
