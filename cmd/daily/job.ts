@@ -1,6 +1,11 @@
 /** What the commands for daily work share: try or make the change, wait, and say what is true. */
 import { isComplaint, printable, shellWords } from "../../internal/base/mod.ts";
-import { giveUpWaitsWhen, look } from "../../internal/command-support/cluster/mod.ts";
+import { nodeFindings } from "../../internal/command-support/check/mod.ts";
+import {
+  giveUpWaitsWhen,
+  look,
+  savedFindings,
+} from "../../internal/command-support/cluster/mod.ts";
 import { remoteRefusal } from "../../internal/command-support/crm/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
@@ -24,7 +29,7 @@ import {
   readCommandLine,
   runPcs,
 } from "../../internal/pcs/mod.ts";
-import { NO_CLUSTER, type Snapshot } from "../../internal/work/mod.ts";
+import { firstOf, NO_CLUSTER, objections, type Snapshot } from "../../internal/work/mod.ts";
 import { failureReport, type Goal, judge, settled } from "./outcome.ts";
 
 const WAIT_S = "600";
@@ -33,6 +38,7 @@ const MARGIN_S = 60;
 
 export const OPTIONS = {
   ...waitOption(WAIT_S, `how long to wait for the outcome (${WAIT_S})`),
+  force: { type: "boolean", description: "go ahead although that can do harm" },
   ...JOB_OPTIONS,
 } as const;
 
@@ -66,6 +72,8 @@ export const result: Schema = async (z) => {
 
 /** pcs's progress is left out, since the command ends with the outcome. */
 export const OUTPUT: Output = { out, err: (text) => isComplaint(text) && errOut(text) };
+
+const MUTE: Output = { out: () => {}, err: () => {} };
 
 /** What changes the cluster, with the steps of pcs. Resolves to pcs's exit code. */
 export type Job = (env: PcsEnvironment, output: Output) => Promise<number>;
@@ -110,9 +118,27 @@ export async function throughPcs(
   print(`+ ${shellWords(["pcs", ...line])}`);
   const invocation = await readCommandLine(line, OUTPUT);
   if (typeof invocation === "number") return EXIT.usageCode;
-  if (given["dry-run"])
-    return showPrediction(await predictPcs(invocation, environment(given), OUTPUT));
+  const tried = await readCommandLine([...words, "--dry-run"], OUTPUT);
+  if (typeof tried === "number") return EXIT.usageCode;
+  const prediction = await predictPcs(tried, environment(given), given["dry-run"] ? OUTPUT : MUTE);
+  await passGate(before, prediction, given);
+  if (given["dry-run"]) return showPrediction(prediction);
   return carryOut((env, output) => runPcs(invocation, env, output), given, before, goal);
+}
+
+/** Throws if the gate refuses what the command would make the cluster do. */
+async function passGate(
+  now: Snapshot,
+  { forecast }: Prediction,
+  { force }: Given<typeof OPTIONS>,
+): Promise<void> {
+  if (!forecast?.steps.some(({ action }) => action !== "stop" && action !== "demote")) return;
+  const checked = force ? savedFindings(now.facts) : await nodeFindings();
+  for (const objection of objections({ ...now, checked }, { kind: "order", forecast })) {
+    const why = firstOf([objection]);
+    if (!force) throw new UsageError(`not started: ${why}. To go ahead all the same, add --force`);
+    errOut(`Warning: ${printable(why!)}\n`);
+  }
 }
 
 /** A signal does not end pcs at once: its waits are given up, so that it takes back its temporary changes. */

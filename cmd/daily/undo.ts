@@ -48,8 +48,8 @@ const MOST_SHOWN = 10;
 
 const UNDO_OPTIONS = {
   list: { type: "boolean", description: "only list the last changes" },
-  force: { type: "boolean", description: "delete a resource even if the cluster cannot stop it" },
   ...OPTIONS,
+  force: { type: "boolean", description: "delete a resource even if the cluster cannot stop it" },
 } as const;
 
 export const main = ownCommand({
@@ -153,6 +153,12 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
     throw new UsageError(
       `a later change has touched '${taken.error}' too, so change ${number} cannot be taken back alone; change it with pcs or 'muster apply'`,
     );
+  const doomed = deletedBy(before.cib, undone).map(({ id }) => id);
+  // A script means its own last command, and that one may have changed nothing.
+  if (asked === undefined && given.yes && !given["dry-run"] && doomed.length > 0)
+    throw new UsageError(
+      `not started: taking back change ${number} deletes ${doomed.join(", ")}; if you mean that, run 'muster undo ${number} --yes'`,
+    );
   out(`\nTaking back change ${number}:\n\n`);
   const verb = (context: PcsContext): Promise<void> =>
     withoutResources(context, undone, given.force === true, (cib) => {
@@ -176,6 +182,13 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
   });
 }
 
+/** A group or a clone may go while its members run on, so only primitives and bundles count. */
+function deletedBy(cib: Element, wanted: Element): Element[] {
+  return [...cib.ensure("configuration").ensure("resources").walk()].filter(
+    ({ name, id }) => ["primitive", "bundle"].includes(name) && wanted.byId(id, name) === null,
+  );
+}
+
 /** Makes a change whose result is `wanted`. What it deletes is stopped first, since orphans stop in no order. */
 async function withoutResources(
   context: PcsContext,
@@ -183,12 +196,7 @@ async function withoutResources(
   force: boolean,
   change: (cib: Element) => void,
 ): Promise<void> {
-  // A group or a clone may go while its members run on.
-  const leaving = [
-    ...(await context.cib()).ensure("configuration").ensure("resources").walk(),
-  ].filter(
-    ({ name, id }) => ["primitive", "bundle"].includes(name) && wanted.byId(id, name) === null,
-  );
+  const leaving = deletedBy(await context.cib(), wanted);
   const originals = leaving.map((each) => each.clone());
   await stopFirst(context, leaving, force, async () => {
     const cib = await context.cib();

@@ -29,3 +29,4 @@ export { aboutOf, CHECKS, checkCluster, checkFailures } from "./table.ts";
 export { TAKE_OVER_CHECKS } from "./take-over.ts";
 export { findingLine, findingLines, listed, seconds } from "./text.ts";
 export { type Facts, type MachineFacts, NO_MACHINE } from "./types.ts";
+export { withUnanswered } from "./unanswered.ts";

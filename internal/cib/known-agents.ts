@@ -19,7 +19,16 @@ export interface KnownAgent {
   /** It cannot replicate unless its instances are told of each other's promotions. */
   needsNotify?: true;
   /** How it shows whether a replica is in sync; `forecast/replication.ts` has the readers. */
-  showsSync?: "drbd" | "pgsql" | "paf" | "postgresql" | "galera" | "score" | "hana";
+  showsSync?:
+    | "drbd"
+    | "pgsql"
+    | "paf"
+    | "postgresql"
+    | "galera"
+    | "mysql"
+    | "mariadb"
+    | "score"
+    | "hana";
   /** Every replica counts as behind while one instance is missing. */
   needsAllPeers?: true;
   /** A former primary needs a new copy of the data, even after a planned switchover. */
@@ -112,8 +121,8 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
     joinsByPromotion: true,
     writes: { attribute: /-(last-committed|safe-to-bootstrap|no-grastate)$/ },
   },
-  mysql: { ...MYSQL, units: MYSQL_UNITS, dataFolder: "/var/lib/mysql" },
-  mariadb: { ...MYSQL, units: ["mariadb"] },
+  mysql: { ...MYSQL, units: MYSQL_UNITS, dataFolder: "/var/lib/mysql", showsSync: "mysql" },
+  mariadb: { ...MYSQL, units: ["mariadb"], showsSync: "mariadb" },
   mysqld: DATABASE,
   // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
   redis: { data: "cache", ...REPL_INFO, units: ["redis", "redis-server"], showsSync: "score" },

@@ -4,6 +4,7 @@
  */
 import { INFINITY_SCORE, parseScore } from "../base/mod.ts";
 import { evaluateRule, guardsData, type KnownAgent, knownAgent, usualNvpairs } from "../cib/mod.ts";
+import { failCount } from "../crm-output/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -36,6 +37,8 @@ export interface Signs {
   attributeOn(node: string, name: string): string | undefined;
   parameter(name: string): string | undefined;
   property(name: string): string | undefined;
+  /** Seconds since the instance last failed on this node. */
+  failedAgoS: number;
 }
 
 type Reading = Omit<Replica, "node">;
@@ -44,6 +47,9 @@ const UNKNOWN: Reading = { state: "unknown", evidence: "" };
 
 /** The last of the four scores in DRBD's `adjust_master_score`, by default. */
 export const DRBD_IN_SYNC = 10_000;
+
+/** Longer than a restart and the next monitor take. */
+const FAILING_S = 300;
 
 interface Reader {
   read(signs: Signs): Reading;
@@ -63,6 +69,8 @@ const READERS: Record<NonNullable<KnownAgent["showsSync"]>, Reader> = {
   },
   // An instance gets a score once it may join.
   galera: { read: behindWithoutScore, readWithoutPrimary: galeraWaits },
+  mysql: { read: mysql },
+  mariadb: { read: mariadb },
   score: { read: behindWithoutScore },
   hana: { read: hana },
 };
@@ -73,6 +81,16 @@ function unmeasured(reading: Reading): Reading {
 
 function pgsql({ id, attribute }: Signs): Reading {
   return unmeasured(byValue(`${id}-data-status`, attribute, /^(STREAMING\||LATEST)/));
+}
+
+/** The agent keeps the promotion score of a replica that has stopped at an error, and only takes its readers away. */
+function mysql({ attribute, parameter }: Signs): Reading {
+  return unmeasured(byValue(parameter("reader_attribute") ?? "readable", attribute, /^1$/));
+}
+
+/** This agent leaves that attribute at 0 on healthy replicas too. An error of the replication fails each monitor instead. */
+function mariadb({ id, failedAgoS }: Signs): Reading {
+  return failedAgoS < FAILING_S ? { state: "behind", evidence: `last-failure-${id}` } : UNKNOWN;
 }
 
 function byValue(name: string, read: Signs["attribute"], inSync: RegExp): Reading {
@@ -141,6 +159,7 @@ export function replicasOf(working: WorkingSet, instances: readonly Resource[]):
     const properties = working.cib.first("configuration")?.first("crm_config");
     const reading = read?.({
       id: serviceName(instance),
+      failedAgoS: working.nowSeconds - failCount(instance, node).last,
       attribute: (name) => node.attributes.get(name) ?? host.attributes.get(name),
       attributeOn: (other, name) => working.nodesByName.get(other)?.attributes.get(name),
       parameter: (name) => resourceParameters(working, instance, node).get(name),

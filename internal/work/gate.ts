@@ -2,10 +2,11 @@
  * May this step of planned work be taken now? Every command asks here, before each of its steps.
  */
 
+import { withoutInstance } from "../base/mod.ts";
 import { aboutOf } from "../check/mod.ts";
 import { type Job, otherJob } from "../cib/mod.ts";
 import { missMessage } from "../events/mod.ts";
-import { servicesLost, warningMessage } from "../forecast/mod.ts";
+import { type Forecast, servicesLost, warningMessage } from "../forecast/mod.ts";
 import { joined, type Message, say } from "../messages/mod.ts";
 import { type Finding, isOfCheck, judge, replicasBehind } from "../status/mod.ts";
 import { type Absence, absenceOf, whyLastReplica } from "./absence.ts";
@@ -16,9 +17,12 @@ export interface Step {
   /**
    * `move`: services go to the node. `drain`: it goes into standby in order to stop. `stop`: it is drained, and stops.
    * `fence`: it is fenced. `return`: its standby ends. `change`: the configuration changes.
+   * `order`: a person's daily command. It is often given because something is wrong, so only a harm of its own refuses it.
    */
-  kind: "move" | "drain" | "stop" | "fence" | "return" | "change";
+  kind: "move" | "drain" | "stop" | "fence" | "return" | "change" | "order";
   node?: string;
+  /** What an order would make the cluster do. */
+  forecast?: Forecast | null;
   /** The primitives that have to be able to start; by default, all that run. */
   resources?: readonly string[];
   /** The resources or tags that may be down while the node is. */
@@ -38,6 +42,7 @@ const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["ki
   [locked, ["move", "drain", "stop", "fence", "change"]],
   [critical, ["move", "drain", "fence"], ["change"]],
   [replicaBehind, ["move", "drain", "fence"], ["change"]],
+  [promotesStale, ["order"]],
   [maintenanceMode, ["move", "drain", "fence"]],
   [unavailable, ["move", "drain", "stop", "fence"]],
   [busy, ["move", "drain", "stop", "fence"]],
@@ -46,8 +51,8 @@ const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["ki
   [noOtherPlace, ["drain", "stop"]],
   [lastReplica, ["drain", "stop", "fence"]],
   [noHealthyPlace, ["move", "drain", "stop", "fence"]],
-  [dataStaysBehind, ["move", "drain", "fence"]],
-  [foundByCheck, ["move", "drain", "stop", "fence", "return"]],
+  [dataStaysBehind, ["move", "drain", "fence", "order"]],
+  [foundByCheck, ["move", "drain", "stop", "fence", "return", "order"]],
 ];
 
 /**
@@ -59,12 +64,13 @@ export function* objections(
   step: Step,
   which: "refusals" | "warnings" = "refusals",
 ): Generator<Message> {
-  const { kind, node = "", expendable = [], resources = servicesIn(now, expendable) } = step;
+  const { kind, node = "", forecast = null, expendable = [] } = step;
+  const { resources = servicesIn(now, expendable) } = step;
   let known: Absence | undefined;
   const absence = (): Absence => (known ??= absenceOf(now, node, kind === "fence"));
   for (const [objection, refuses, warns = []] of OBJECTIONS) {
     if (!(which === "refusals" ? refuses : warns).includes(kind)) continue;
-    const found = objection({ ...now, ...step, node, expendable, resources, absence });
+    const found = objection({ ...now, ...step, node, forecast, expendable, resources, absence });
     if (found !== null) yield found;
   }
 }
@@ -81,6 +87,11 @@ function critical({ facts }: Question): Message | null {
 function replicaBehind({ facts }: Question): Message | null {
   const [found] = replicasBehind(facts);
   return found === undefined ? null : say("work.state", { what: messageOf(found) });
+}
+
+function promotesStale({ forecast }: Question): Message | null {
+  const found = forecast?.coded.find(({ code }) => code === "promotes-stale");
+  return found === undefined ? null : warningMessage(found);
 }
 
 function maintenanceMode({ facts }: Question): Message | null {
@@ -157,18 +168,29 @@ function targetsOf({ facts, kind, node }: Question): string[] {
   return kind === "move" || kind === "return" ? [node] : others.map(({ name }) => name);
 }
 
+/** The nodes on which an order starts or promotes a resource that it takes from its place. A first start has nothing to lose. */
+function arrivalsOf({ forecast }: Question, id: string): string[] {
+  const nodesOf = (...actions: string[]): string[] =>
+    (forecast?.steps ?? []).flatMap(({ action, resource, node, anyway }) =>
+      !anyway && actions.includes(action) && withoutInstance(resource ?? "") === id ? node : [],
+    );
+  const isTaken = nodesOf("stop", "demote", "migrate_to").length > 0;
+  return isTaken ? nodesOf("start", "promote", "migrate_from") : [];
+}
+
 function lastReplica(question: Question): Message | null {
   return whyLastReplica(question, question.node, question.absence().after, question.expendable);
 }
 
 /** Clients would write into a second copy of the data. It makes no difference that a service may be down, since it moves if it can. */
-function dataStaysBehind({ facts, checked, kind, node, resources }: Question): Message | null {
+function dataStaysBehind(question: Question): Message | null {
+  const { facts, checked, kind, node, resources } = question;
   const leaving = facts.resources
-    .filter(({ id, cloned, instances }) =>
-      kind === "move"
-        ? resources.includes(id)
-        : !cloned && instances.some((each) => each.node === node),
-    )
+    .filter(({ id, cloned, instances }) => {
+      const isOn = (name: string): boolean => instances.some((each) => each.node === name);
+      if (kind === "move") return resources.includes(id);
+      return !cloned && (kind === "order" ? !arrivalsOf(question, id).every(isOn) : isOn(node));
+    })
     .map(({ id }) => id);
   const found = judge(facts, checked).findings.find(
     (each) =>
@@ -185,10 +207,12 @@ function foundByCheck(question: Question): Message | null {
   const { facts, checked, kind, node, resources } = question;
   const targets = targetsOf(question);
   const concerns = (found: Finding): boolean => {
-    const isOn = (names: string[]): boolean =>
-      found.nodes.length === 0 || found.nodes.some((name) => names.includes(name));
+    const isNamed = (name: string): boolean => found.nodes.includes(name);
+    const isOn = (names: string[]): boolean => found.nodes.length === 0 || names.some(isNamed);
     if (found.severity !== "critical" && found.trait !== "cannot-run") return false;
     if (found.trait === "one-failure") return kind === "fence" && found.subject === node;
+    if (kind === "order")
+      return found.resources.some((id) => arrivalsOf(question, id).some(isNamed));
     if (found.resources.some((id) => resources.includes(id)) && isOn(targets)) return true;
     const isOfCluster = found.resources.length === 0 || aboutOf(found) === "fencing";
     return kind === "fence" && isOfCluster && isOn([node]);

@@ -193,6 +193,10 @@ test("undoing the creation of a group stops its members in order, unless it is u
   writeFileSync(file, `<group id="pair">${member("disk", 0)}${member("user", 2)}</group>`);
   run(`cibadmin -C -o resources -x ${file}; crm_resource --wait`);
   const { number } = JSON.parse(run("muster undo --list --json").output).changes.at(-1);
+  expect(run("muster undo --yes")).toMatchObject({
+    code: 2,
+    output: expect.stringContaining("deletes disk, user"),
+  });
   run("muster maintenance --all");
   const refused = run(`muster undo ${number} --yes`);
   run("muster unmaintenance --all");

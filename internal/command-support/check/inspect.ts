@@ -17,6 +17,7 @@ import {
   TAKE_OVER_CHECKS,
   withSurvey,
   withTriedAdvice,
+  withUnanswered,
 } from "../../check/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
@@ -78,12 +79,11 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
   const saved = readSaved();
   const reuses = wishes.reuses === true && hasRecentAnswers(saved);
   const askedMs = reuses ? saved.askedMs : Date.now();
-  const { timeoutMs = TIMEOUT_MS.base + TIMEOUT_MS.perResource * configured.services.length } =
-    wishes;
+  const { timeoutMs = timeoutFor(configured) } = wishes;
   const survey = kind === "file" ? null : await surveyOf(source, configured, timeoutMs, reuses);
   const cluster = survey === null ? configured : withSurvey(configured, survey);
   const lasting = [
-    ...checkCluster(cluster),
+    ...lastingFindings(cluster),
     ...(kind === "file" ? unsupported(source, cluster) : []),
   ];
   const { failures, findings: ofFailures } = checkFailures(cluster, limitMemory);
@@ -142,6 +142,23 @@ export async function dataFindings(ids: ReadonlySet<string>): Promise<Finding[]>
   return runChecks(DATA_CHECKS, withSurvey(cluster, survey)).filter(
     (each) => ids.has(each.subject) && acknowledgementOf(each, cluster.state) === null,
   );
+}
+
+/** What the nodes show now. It simulates no failure, since a person is waiting. */
+export async function nodeFindings(): Promise<Finding[]> {
+  const source = mayCheck() ? await liveSource() : null;
+  if (!source?.ok) return savedFindings(await readOverview());
+  const cluster = clusterOf(source.value);
+  const survey = await surveyOf(source.value, cluster, timeoutFor(cluster), false);
+  return lastingFindings(withSurvey(cluster, survey));
+}
+
+function timeoutFor({ services }: Cluster): number {
+  return TIMEOUT_MS.base + TIMEOUT_MS.perResource * services.length;
+}
+
+function lastingFindings(cluster: Cluster): Finding[] {
+  return withUnanswered(cluster, checkCluster(cluster), readSaved()?.findings.lasting ?? []);
 }
 
 /** The running cluster, for planned work. */

@@ -1,7 +1,14 @@
 /** Collects from all nodes what `muster check` judges. */
 export { agentStates } from "./agents.ts";
 export { ownConf, readFacts, settingsOf } from "./files.ts";
-export { dataFindings, findingsOfFiles, inspect, LIVE_SITE, recheck } from "./inspect.ts";
+export {
+  dataFindings,
+  findingsOfFiles,
+  inspect,
+  LIVE_SITE,
+  nodeFindings,
+  recheck,
+} from "./inspect.ts";
 export { nodeReport } from "./node-report.ts";
 export { anyCib, fileSource, installed, liveSource, type Source } from "./source.ts";
 export { showUnits } from "./units.ts";
