@@ -92,5 +92,6 @@ export { enabledTogether, isDisabledItself, managedTogether } from "./resource-f
 export * from "./rules/mod.ts";
 export * from "./schema/mod.ts";
 export { isSection } from "./sections.ts";
+export { type Service, serviceNamed, servicesOf } from "./services.ts";
 export * from "./upgrade/mod.ts";
 export { type CibVersion, cibVersion, compareVersions, formatVersion } from "./version.ts";
