@@ -1,5 +1,6 @@
 /** Reads the words of muster's own commands. citty parses them, but lets unknown options pass; this does not. */
 import { type BooleanArgDef, parseArgs, type StringArgDef } from "citty";
+import { parseDurationMs, timeoutSeconds } from "../../base/mod.ts";
 
 /** A mistake in the command line. The message names it, without the command's name. */
 export class UsageError extends Error {
@@ -66,7 +67,7 @@ export function parseWords<const T extends Options>(words: string[], definition:
     const value = attached ?? (takesAsValue(option, next) ? words[++at] : option.bare);
     if (value === undefined) throw new UsageError(`option '${spelling}' needs a value; see --help`);
     if (option.multiple) own[name] = [...((own[name] as string[] | undefined) ?? []), value];
-    else plain.push(`--${name}=${value}`);
+    else plain.push(`--${name}=${option.valueHint === "SECONDS" ? inSeconds(value) : value}`);
   }
   return { ...parseArgs([...plain, ...words.slice(end)], definition), ...own } as Given<T>;
 }
@@ -92,7 +93,13 @@ export function optionSpelled(definition: Options, word: string): [string, Optio
 /** In `--wait 60 FILE` the number is the value, and in `--wait FILE` there is none. */
 function takesAsValue(option: Option | undefined, next: string | undefined): boolean {
   if (option?.type !== "string" || next === undefined) return false;
-  return option.bare === undefined || !Number.isNaN(Number(next));
+  return option.bare === undefined || !Number.isNaN(Number(inSeconds(next)));
+}
+
+/** `2min` becomes `120`. What is no time stays as it is, for the command to complain of. */
+function inSeconds(text: string): string {
+  const ms = parseDurationMs(text);
+  return ms === null ? text : String(timeoutSeconds(ms));
 }
 
 function isOption(word: string): boolean {

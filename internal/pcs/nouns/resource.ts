@@ -177,7 +177,7 @@ const running: Record<string, Route> = {
     run: async () => (await import("../resource/explain.ts")).explainVerb,
     usage: [
       {
-        synopsis: "explain <resource id> [--node <node>] [--output-format text|json]",
+        synopsis: "explain <resource id> [--node <node>] [--output-format text|json | --json]",
         about:
           "Show why a resource runs where it runs, why on no other node, and what would change that.",
       },

@@ -31,7 +31,9 @@ export interface TodaysLine extends ParsedLine {
  * must use this function, since these are the words that run.
  */
 export function parseAnyRelease(argv: readonly string[]): TodaysLine {
-  const typed = parseMixedLine(argv);
+  // `explain` is a verb of muster's own, so it takes `--json` as muster's other commands do.
+  const isJson = (word: string): boolean => word === "--json" && argv.includes("explain");
+  const typed = parseMixedLine(argv.map((word) => (isJson(word) ? "--output-format=json" : word)));
   const options = new OptionList(typed);
   let words = typed.words;
   for (const [command, rewrite] of FORMS) {

@@ -1,4 +1,5 @@
 import { withoutInstance } from "../../base/mod.ts";
+import { startedCluster } from "../../check/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import {
   type Explanation,
@@ -35,11 +36,10 @@ export async function explainVerb(
   const node = options.value("--node") ?? word;
   const cib = await context.cib();
   const upgraded = upgradeCib(cib);
-  const { working } = schedule(upgraded.ok ? upgraded.value : cib, {
-    ...localNow(context.env),
-    explain: true,
-    rules: "muster",
-  });
+  const [current, time] = [upgraded.ok ? upgraded.value : cib, localNow(context.env)];
+  // A file without a status is judged as if its nodes had started, as by `muster check --file`.
+  const started = context.env.cib.live ? current : startedCluster(current, time);
+  const { working } = schedule(started, { ...time, explain: true, rules: "muster" });
   // An instance of a clone (ID:NUMBER) stands in the configuration by its plain id.
   const found = findElement(resourcesOf(cib), RESOURCE_TAGS, withoutInstance(id));
   const isActiveOrphan = primitivesNamed(working, id).some(

@@ -25,11 +25,15 @@ test("words after -- are arguments", () => {
 test.each([
   ["--wait 60 a.yaml", "60", ["a.yaml"]],
   ["--wait=60 a.yaml", "60", ["a.yaml"]],
+  ["--wait 2min a.yaml", "120", ["a.yaml"]],
+  ["--wait=1h", "3600", []],
   ["--wait 10-web.yaml", "0", ["10-web.yaml"]],
   ["a.yaml --wait", "0", ["a.yaml"]],
   ["--wait -- 60", "0", ["60"]],
 ])("only a number is the value of --wait: %s", (line, wait, files) => {
-  const given = parseWords(line.split(" "), { wait: { type: "string", bare: "0" } });
+  const given = parseWords(line.split(" "), {
+    wait: { type: "string", valueHint: "SECONDS", bare: "0" },
+  });
   expect([given.wait, given._]).toEqual([wait, files]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
 import type { Explanation } from "../../../internal/explain/mod.ts";
-import { meta, type Paper, paperCluster, service } from "../../harness/paper-cluster.ts";
+import { meta, type Paper, pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 
 interface Ring {
@@ -97,4 +97,20 @@ test.each([
     },
   );
   expect(to_change).toEqual([line]);
+});
+
+test("a file without a status is explained as if its nodes had started, also with --json", async () => {
+  const cib = paperCluster({
+    properties: "stonith-enabled=true placement-strategy=balanced",
+    resources: `${service("a", pairs("utilization", "cpu=8"))}<primitive id="f" class="stonith" type="fence_test"/>`,
+    node: () => pairs("utilization", "cpu=4"),
+  });
+  for (const state of cib.descendants("node_state")) state.remove();
+  const { stdout } = await pcsInWorld("resource explain a --json", false, (env) => ({
+    ...env,
+    cib: { ...env.cib, live: false, read: async () => ok(cib.clone()) },
+  }));
+  const { why } = JSON.parse(stdout).resources[0];
+  expect(why).toContain("cpu");
+  expect(stdout).not.toContain("fenced");
 });
