@@ -109,6 +109,7 @@ const OPTIONS: OptionSpec[] = [
   },
   option(LOCATION, "promoted", "", "Only for the promoted role"),
   option(LOCATION, "master", "", "Old name of --promoted"),
+  valued(OTHER, "only", "", "ID,...", "With --wait and independent-recovery: only these resources"),
   valued(OTHER, "node", "N", "NAME", "Node"),
   { long: "host-uname", short: "H", value: "text" },
   { long: "host", value: "text" },

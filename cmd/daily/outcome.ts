@@ -3,6 +3,7 @@ import { printable } from "../../internal/base/mod.ts";
 import { look, showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { out } from "../../internal/command-support/program/mod.ts";
 import { lastLines } from "../../internal/command-support/service-output/mod.ts";
+import { isAtRest } from "../../internal/forecast/mod.ts";
 import { type Facts, failuresSince, failureText, servicesDown } from "../../internal/status/mod.ts";
 import { POLL_MS, type Snapshot, WATCH_MS } from "../../internal/work/mod.ts";
 import { partsOf, type ServiceState, sentenceOf, serviceNames, stateOf } from "./services.ts";
@@ -61,7 +62,9 @@ async function atRest(before: Facts, goal: Goal, isOver: () => boolean): Promise
   for (let busyMs = performance.now(); ; await Bun.sleep(POLL_MS)) {
     const now = await look();
     if (now === null) return { now, isSettled: false };
-    if (!now.idle) busyMs = performance.now();
+    const isResting =
+      now.idle || (goal.services.length > 0 && isAtRest(now.cib, now.time, goal.services));
+    if (!isResting) busyMs = performance.now();
     else {
       const parts = concerned(before, now.facts, goal).flatMap((name) => partsOf(now.facts, name));
       const isStarting = parts.some(({ checks = [] }) =>

@@ -31,6 +31,7 @@ export { doubledBy, forgottenServices } from "./shutdowns.ts";
 export { type Supposition, suppose } from "./suppose.ts";
 export { forecastParagraphs, paragraph } from "./text.ts";
 export { type KnownSbdTimeouts, type Timers, timersOf } from "./timing.ts";
+export { isAtRest, touchedSince } from "./touched.ts";
 export type { Forecast, ForecastOutage, ForecastStep, Placement } from "./types.ts";
 export { taskOf, walkGraph } from "./walk.ts";
 export { costsData, type ForecastWarning, warning, warningMessage } from "./warnings.ts";

@@ -55,6 +55,7 @@ export {
   runPcs,
 } from "./frame/run.ts";
 export { usageEntries } from "./frame/usage.ts";
+export { touchedResources, waitCommand } from "./frame/waiting.ts";
 export { completionAnswer, completionAt } from "./help/completion.ts";
 export { PCS_OPTIONS } from "./help/global-options.ts";
 export type { NameKind } from "./help/placeholders.ts";

@@ -6,7 +6,7 @@ import {
   lastValue,
   NOT_CONNECTED,
 } from "../../../internal/command-support/crm/mod.ts";
-import { within } from "../../../internal/host/os/mod.ts";
+import { localNow, within } from "../../../internal/host/os/mod.ts";
 import type { LocalAnswer } from "../../../internal/node/mod.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {
@@ -48,22 +48,22 @@ export async function fail(tool: ToolRun): Promise<number> {
 
 const LOOK_AGAIN_MS = 1_000;
 
-/** Waits, for `--timeout` at most, until the cluster has nothing left to do, or until `isEnough` says so. */
-export async function settle(
-  tool: ToolRun,
-  isEnough?: () => Promise<boolean>,
-): Promise<LocalAnswer<"waitIdle">> {
+/** Waits, for `--timeout` at most, until the cluster has nothing left to do, or nothing for the resources `only`. */
+export async function settle(tool: ToolRun, only: string[]): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
-  const { showingProgress, unlessGivenUp } = await import(
+  const { readCib, showingProgress, unlessGivenUp } = await import(
     "../../../internal/command-support/cluster/mod.ts"
   );
   const waiting = callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
   const untilEnough = async (): Promise<LocalAnswer<"waitIdle">> => {
-    while ((await within(LOOK_AGAIN_MS, waiting)) === null)
-      if (await isEnough?.()) return { ok: true, value: {} };
+    while ((await within(LOOK_AGAIN_MS, waiting)) === null) {
+      const { isAtRest } = await import("../../../internal/forecast/mod.ts");
+      const cib = await readCib();
+      if (cib.ok && isAtRest(cib.value, localNow(), only)) return { ok: true, value: {} };
+    }
     return waiting;
   };
-  const answer = await showingProgress(unlessGivenUp(isEnough ? untilEnough() : waiting));
+  const answer = await showingProgress(unlessGivenUp(only.length > 0 ? untilEnough() : waiting));
   return (
     answer ?? { ok: false, error: { code: ExitCode.TIMEOUT, message: "given up", legacy: -62 } }
   );
@@ -73,7 +73,7 @@ export async function settle(
 export async function waitIdle(tool: ToolRun): Promise<number> {
   // A file does not change by waiting.
   if (cibPath() !== null) return ExitCode.OK;
-  const answer = await settle(tool);
+  const answer = await settle(tool, lastValue(tool.options, "only")?.split(",") ?? []);
   if (answer.ok) return ExitCode.OK;
   if (answer.error.code === ExitCode.DISCONNECT) {
     throw failure(

@@ -1,12 +1,6 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { ToolError, temporarily } from "../../../internal/command-support/crm/mod.ts";
-import {
-  type Node,
-  primitivesOf,
-  type Resource,
-  Role,
-  Ties,
-} from "../../../internal/scheduler/mod.ts";
+import { type Node, type Resource, Role } from "../../../internal/scheduler/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import {
   namedNode,
@@ -134,25 +128,10 @@ function notBack(before: readonly Resource[], after: readonly Resource[]): Resou
   });
 }
 
-/**
- * The cluster once it is idle, or the time is up: others may keep it busy when we are done.
- * With independent recovery, the service must not stay down for an unrelated slow operation, so only its tied set counts.
- */
-async function settled({ tool, source, working }: ResourceCall, id: string): Promise<ResourceCall> {
-  const isEnough = async (): Promise<boolean> => isAtRest(await openResourceCall(tool, true), id);
-  if (source.kind === "live")
-    await settle(tool, working.properties.get("independent-recovery") ? isEnough : undefined);
+/** The cluster once the resource is at rest, or the time is up: others may keep the cluster busy when we are done. */
+async function settled({ tool, source }: ResourceCall, id: string): Promise<ResourceCall> {
+  if (source.kind === "live") await settle(tool, [id]);
   return openResourceCall(tool);
-}
-
-/** Whether nothing is under way or planned for a resource and for those that are tied to it. */
-function isAtRest({ working }: ResourceCall, id: string): boolean {
-  const ties = new Ties(working);
-  return [...working.resourcesById.values()]
-    .filter(({ xml }) => xml.id === id)
-    .flatMap((resource) => ties.setOf(resource))
-    .flatMap(primitivesOf)
-    .every(({ pendingTask, actions }) => !pendingTask && !actions.some(({ isDue }) => isDue));
 }
 
 /** Sets target-role, also where a member has its own; the function returned puts back what was. */

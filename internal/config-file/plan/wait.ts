@@ -1,7 +1,7 @@
 /** Waits for the cluster, and judges the outcome of an apply. */
 
 import { err, type LocalTime, ok, type Result, shell } from "../../base/mod.ts";
-import { localNow, type PcsEnvironment } from "../../pcs/mod.ts";
+import { localNow, type PcsEnvironment, touchedResources, waitCommand } from "../../pcs/mod.ts";
 import { unpackStatus } from "../../scheduler/mod.ts";
 import { type Facts, factsOf, ofChecks, servicesDown } from "../../status/mod.ts";
 import { firstOf, type Runner, until, Watch } from "../../work/mod.ts";
@@ -20,10 +20,10 @@ export interface Waiting extends Pick<Runner, "nowMs" | "elapsedMs" | "pause" | 
 
 export async function waitForIdle(
   env: PcsEnvironment,
-  { timeoutS, pause, isInterrupted }: Waiting,
+  { timeoutS = 0, pause, isInterrupted }: Waiting,
+  only: readonly string[],
 ): Promise<Result<null>> {
-  const limit = timeoutS === undefined ? [] : [`--timeout=${timeoutS}`];
-  const waited = env.tool(["crm_resource", "--wait", ...limit]);
+  const waited = env.tool(waitCommand(timeoutS, only));
   for (;;) {
     const answer = await Promise.race([waited, pause(POLL_MS).then(() => null)]);
     if (isInterrupted()) return err("Interrupted.");
@@ -48,9 +48,10 @@ export async function awaitOutcome(
   const endMs = waiting.elapsedMs() + (waiting.timeoutS ?? Infinity) * 1000;
   // Unlike a drill, an apply waits only for the services that have a health check.
   const watch = new Watch(unpackStatus(before, localNow(env)), 0);
+  const touched = await touchedResources(env, before, [...ids]);
   let last: Outcome;
   const look = async (): Promise<{ idle: true; facts: Facts | undefined }> => {
-    const idle = await waitForIdle(env, waiting);
+    const idle = await waitForIdle(env, waiting, touched);
     const read = idle.ok ? await env.cib.read() : idle;
     last = read.ok
       ? outcomeIn(read.value, localNow({ ...env, nowMs: waiting.nowMs() }), ids, watch)

@@ -99,6 +99,8 @@ export async function clusterCibPush(
   if (config) scope = "configuration";
   if (against !== null && scope !== null) context.die("Cannot use both scope and diff-against");
   if (file === null) throw new CommandLineError();
+  // The wait compares with this CIB to see what the push has touched.
+  if (wait >= 0) await context.cib();
   await push(context, file, scope, against);
   await context.waitForIdle(wait);
 }

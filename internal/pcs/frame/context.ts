@@ -4,11 +4,12 @@ import { checkSchemaBooleans } from "../checks/schema-booleans.ts";
 import { parseSchemaVersion } from "../cib/version.ts";
 import { lostFencing } from "../stonith/lost-fencing.ts";
 import { CompletedSteps } from "./completed-steps.ts";
-import type { PcsEnvironment, Simulation } from "./environment.ts";
+import type { PcsEnvironment, Simulation, ToolResult } from "./environment.ts";
 import { localNow } from "./local-time.ts";
 import { Options } from "./options.ts";
 import { Exit, error, info, LibraryError, Reporter } from "./report.ts";
 import { joinLines } from "./text.ts";
+import { touchedResources, waitCommand } from "./waiting.ts";
 
 /** A schema version such as 3.7, as [major, minor]. */
 export type SchemaVersion = readonly [number, number];
@@ -26,6 +27,8 @@ export class PcsContext {
   private readonly writeErr: (text: string) => void;
   private source: Element | null = null;
   private working: Element | null = null;
+  private first: Element | null = null;
+  private readonly words: readonly string[];
   private upgradeReported = false;
 
   constructor(
@@ -33,7 +36,9 @@ export class PcsContext {
     options: Options,
     writeOut: (text: string) => void,
     writeErr: (text: string) => void,
+    words: readonly string[] = [],
   ) {
+    this.words = words;
     this.env = env;
     this.options = options;
     this.writeOut = writeOut;
@@ -88,6 +93,7 @@ export class PcsContext {
 
   private adopt(cib: Element): void {
     this.source = cib;
+    this.first ??= cib;
     this.working = cib.clone();
   }
 
@@ -222,14 +228,18 @@ export class PcsContext {
     }
   }
 
+  /** Waits for what this command has touched. One that has read no CIB, such as `status wait`, waits for everything. */
+  async awaitRest(seconds: number): Promise<ToolResult> {
+    const only = this.first && (await touchedResources(this.env, this.first, this.words));
+    return this.env.tool(waitCommand(seconds, only ?? []));
+  }
+
   /** Waits until the cluster has nothing left to do; 0 for as long as it takes, below 0 not at all. */
   async waitForIdle(seconds: number): Promise<void> {
     if (seconds < 0) return;
     const limit = seconds > 0 ? ` (timeout: ${seconds} second${seconds === 1 ? "" : "s"})` : "";
     this.report.info(`Waiting for the cluster to apply configuration changes${limit}...`);
-    const argv = ["crm_resource", "--wait"];
-    if (seconds > 0) argv.push(`--timeout=${seconds}`);
-    const result = await this.env.tool(argv);
+    const result = await this.awaitRest(seconds);
     if (result.code === 0) return;
     const said = joinLines([result.stderr, result.stdout]);
     throw new LibraryError(error(result.code === 124 ? `waiting timeout\n\n${said}` : said));

@@ -133,10 +133,11 @@ async function runVerb(
 ): Promise<number> {
   const { options } = invocation;
   let said = "";
-  const context = new PcsContext(env, options, output.out, (text) => {
+  const complain = (text: string): void => {
     said += text;
     output.err(text);
-  });
+  };
+  const context = new PcsContext(env, options, output.out, complain, invocation.line.words);
   const [word, ...rest] = invocation.line.words;
   const load = word !== undefined && Object.hasOwn(nouns, word) ? nouns[word] : undefined;
   if (word === undefined || load === undefined) {

@@ -57,9 +57,7 @@ export async function finishWait(
   id: string | null,
 ): Promise<void> {
   if (seconds < 0) return;
-  const argv = ["crm_resource", "--wait"];
-  if (seconds > 0) argv.push(`--timeout=${seconds}`);
-  const run = await context.env.tool(argv);
+  const run = await context.awaitRest(seconds);
   const message = id === null ? "" : await whereItRuns(context, id);
   if (run.code === 0) {
     if (message !== "") context.writeError(`${message}\n`);

@@ -1,0 +1,65 @@
+/**
+ * With the property `independent-recovery`, a command waits only for the resources that it has touched, and for
+ * those that are tied to them. Without it, every action waits for all earlier ones, and so does the command.
+ */
+import type { LocalTime } from "../base/mod.ts";
+import { propertiesOf, sameElement, upgradeCib } from "../cib/mod.ts";
+import { primitivesOf, type Resource, schedule, Ties, type WorkingSet } from "../scheduler/mod.ts";
+import type { Element } from "../xml/mod.ts";
+
+function decided(stored: Element, time: LocalTime): WorkingSet | null {
+  if (!propertiesOf({ cib: stored, nowMs: time.nowMs }).get("independent-recovery")) return null;
+  const cib = upgradeCib(stored);
+  return cib.ok ? schedule(cib.value, time).working : null;
+}
+
+/** Whether nothing is under way or planned for these resources, so that a command need not wait for the rest of the cluster. */
+export function isAtRest(cib: Element, time: LocalTime, ids: readonly string[]): boolean {
+  const working = decided(cib, time);
+  if (working === null) return false;
+  const ties = new Ties(working);
+  const sets = new Set(resourcesNamed(working, ids).map((each) => ties.setOf(each)));
+  return [...sets]
+    .flat()
+    .flatMap(primitivesOf)
+    .every(({ pendingTask, actions }) => !pendingTask && !actions.some(({ isDue }) => isDue));
+}
+
+/**
+ * The resources among `named`, those that have been edited since `before`, and those for which the cluster decides
+ * otherwise than it would have. Empty if the command has to wait for the whole cluster.
+ */
+export function touchedSince(
+  before: Element,
+  now: Element,
+  time: LocalTime,
+  named: readonly string[],
+): string[] {
+  const after = decided(now, time);
+  if (after === null) return [];
+  const unchanged = now.clone();
+  unchanged.ensure("configuration").replaceWith(before.ensure("configuration").clone());
+  const otherwise = decided(unchanged, time);
+  if (otherwise === null) return [];
+  const [old, planned] = [dueIn(otherwise), dueIn(after)];
+  const redecided = [...old.symmetricDifference(planned)].map((key) => key.split(" ")[0]!);
+  const edited = after.resources.filter(({ id, xml }) => {
+    const earlier = otherwise.resourcesById.get(id);
+    return earlier === undefined || !sameElement(earlier.xml, xml);
+  });
+  const all = [...resourcesNamed(after, [...named, ...redecided]), ...edited];
+  return [...new Set(all.map((each) => each.top().id))];
+}
+
+function resourcesNamed({ resourcesById }: WorkingSet, ids: readonly string[]): Resource[] {
+  const wanted = new Set(ids);
+  return [...resourcesById.values()].filter(({ id, xml }) => wanted.has(id) || wanted.has(xml.id));
+}
+
+function dueIn({ actions }: WorkingSet): Set<string> {
+  return new Set(
+    actions.flatMap(({ isDue, resource, task, node }) =>
+      isDue && resource !== null ? `${resource.top().id} ${task} ${node?.name}` : [],
+    ),
+  );
+}
