@@ -1,6 +1,12 @@
-import { reportOf } from "../../internal/alert/mod.ts";
+import { type Report, reportOf } from "../../internal/alert/mod.ts";
+import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { localDate } from "../../internal/cib/mod.ts";
-import { deliver, recipientText, sendHeartbeat } from "../../internal/command-support/alert/mod.ts";
+import {
+  absentMailServer,
+  deliver,
+  recipientText,
+  sendHeartbeat,
+} from "../../internal/command-support/alert/mod.ts";
 import { readCib, readOverview } from "../../internal/command-support/cluster/mod.ts";
 import {
   addToResult,
@@ -13,12 +19,14 @@ import {
 } from "../../internal/command-support/program/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
 import { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "../../internal/node/mod.ts";
-import { absent } from "../../internal/status/mod.ts";
+import { absent, type Overview } from "../../internal/status/mod.ts";
 import { send } from "./send.ts";
 
 const SET_UP = `  pcs alert create id=notify path=${BUILT_IN_ALERT}
   pcs alert recipient add notify value=ADDRESS
 `;
+
+const ALERT_OPTIONS = ["format", "proxy", "ca", "smtp", "smtp-user", "from"] as const;
 
 type Target = Pick<Recipient, "address" | "options" | "heartbeat">;
 
@@ -36,16 +44,20 @@ ${SET_UP.trimEnd()}`,
         format: alertOption("NAME", "format"),
         proxy: alertOption("URL", "proxy"),
         ca: alertOption("FILE", "ca"),
+        smtp: alertOption("HOST[:PORT]", "smtp"),
+        "smtp-user": alertOption("NAME", "smtp-user"),
+        from: alertOption("ADDRESS", "from"),
         ...REPORT_OPTIONS,
       },
       result: (z) =>
         z.object({
           recipients: z.array(z.object({ recipient: z.string(), error: z.string().nullable() })),
         }),
-      run({ _: addresses, format = "", proxy = "", ca = "" }) {
-        if (addresses.length === 0 && (format || proxy || ca))
-          throw new UsageError("--format, --proxy and --ca need an ADDRESS; see --help");
-        const options = { format, proxy, ca };
+      run({ _: addresses, ...given }) {
+        const options = Object.fromEntries(ALERT_OPTIONS.map((name) => [name, given[name] ?? ""]));
+        const used = ALERT_OPTIONS.find((name) => given[name]);
+        if (addresses.length === 0 && used !== undefined)
+          throw new UsageError(`--${used} needs an ADDRESS; see --help`);
         return test(addresses.map((address) => ({ address, options, heartbeat: false })));
       },
     }),
@@ -59,7 +71,7 @@ ${SET_UP.trimEnd()}`,
     }),
   },
   examples: { "muster alert test ops@example.org": "see whether mail from this node arrives" },
-  exitCodes: { 0: "all was sent", 1: "a message was not sent, or a wrong command line" },
+  exitCodes: { 0: "each message was taken", 1: "a message was not taken, or a wrong command line" },
   usageCode: 1,
 });
 
@@ -73,19 +85,44 @@ function alertOption(
 async function test(given: Target[]): Promise<number> {
   const targets = given.length > 0 ? given : await configuredRecipients();
   const news = { incidents: [], worse: [], over: [] };
-  const report = reportOf("test", await readOverview(), news, localNow().localOffset);
+  const overview = await readOverview();
+  const report = reportOf("test", overview, news, localNow().localOffset);
   const recipients: { recipient: string; error: string | null }[] = [];
-  for (const { address, options, heartbeat } of targets) {
-    const sent = await (heartbeat
-      ? sendHeartbeat(address, options)
-      : deliver(report, address, options));
-    if (sent.ok)
-      out(`Sent a ${heartbeat ? "heartbeat" : "test message"} to ${recipientText(address)}\n`);
-    else errOut(`muster alert: cannot send to ${recipientText(address)}: ${sent.error}\n`);
-    recipients.push({ recipient: recipientText(address), error: sent.ok ? null : sent.error });
+  for (const target of targets) {
+    const [recipient, sent] = [
+      recipientText(target.address),
+      await tryOne(target, report, overview),
+    ];
+    if (sent.ok) out(`${sent.value}\n`);
+    else errOut(`muster alert: cannot send to ${recipient}: ${sent.error}\n`);
+    recipients.push({ recipient, error: sent.ok ? null : sent.error });
   }
   addToResult({ recipients });
   return Number(recipients.length === 0 || recipients.some(({ error }) => error !== null));
+}
+
+/** The value says what is known of the message. */
+async function tryOne(
+  { address, options, heartbeat }: Target,
+  report: Report,
+  overview: Overview,
+): Promise<Result<string>> {
+  const recipient = recipientText(address);
+  if (heartbeat) {
+    const sent = await sendHeartbeat(address, options);
+    return sent.ok ? ok(`Sent a heartbeat to ${recipient}`) : sent;
+  }
+  const taker = await deliver(report, address, options);
+  if (!taker.ok) return taker;
+  if (taker.value === null) return ok(`Sent a test message to ${recipient}`);
+  const server = options["smtp"] ? undefined : await absentMailServer(overview);
+  if (server !== undefined)
+    return err(
+      `${taker.value} has taken the mail, but the cluster does not run ${server} on this node, so it may stay in the queue; name a mail server outside the cluster with the option smtp`,
+    );
+  return ok(
+    `Gave a test message for ${recipient} to ${taker.value}. Only the mailbox shows whether it arrives.`,
+  );
 }
 
 /** If there are none, this says why. */

@@ -9,6 +9,7 @@ import {
   resourceParameters,
   type WorkingSet,
 } from "../scheduler/mod.ts";
+import { mailHosts } from "./checks/alerts.ts";
 import { needsAdvice } from "./checks/settings.ts";
 import { type DataWatch, dataWatchesOf } from "./data.ts";
 import { type Need, needsOf } from "./needs.ts";
@@ -45,6 +46,8 @@ export interface NodePlan {
   volumes: { resource: string; path: string }[];
   devices: { device: FenceDevice; targets: string[] }[];
   alerts: string[];
+  /** Null stands for the node's own mail program. */
+  mailHosts: (string | null)[];
   needs: Need[];
   serviceFiles: ServiceFiles[];
   data: DataWatch[];
@@ -84,6 +87,7 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     serviceFiles: serviceFilesOf(own, all),
     data: node === undefined ? [] : dataWatchesOf(working, all, node),
     services: own,
+    mailHosts: node?.isRemote ? [] : mailHosts(working),
     alerts: node?.isRemote ? [] : alerts.flatMap((alert) => alert.get("path") ?? []),
   };
 }

@@ -113,6 +113,9 @@ export const NodeReport = z.object({
   canMail: z.boolean().optional(),
   /** It runs under a hypervisor, and not in a container. */
   isVirtual: z.boolean().optional(),
+  /** If the built-in alert sends mail: the units that have come with that program, and the addresses of its mail servers. */
+  mailUnits: texts.optional(),
+  mailAddresses: texts.optional(),
   /** `uuids` has one for each disk whose header could be read and has one. */
   sbd: z.object({
     disks: texts,

@@ -11,10 +11,20 @@ export const CLUSTER_UNITS: readonly string[] = [
 ];
 
 /** The units that would start a resource's program behind the cluster's back. */
-export function unitsOf({ resource: { cls, type } }: Service): string[] {
-  if (["systemd", "service", "lsb"].includes(cls))
-    return type.includes("/") ? [] : [unitName(type)];
-  return cls === "ocf" ? (knownAgent(type).units ?? []).map(unitName) : [];
+export function unitsOf({ agent }: Service): string[] {
+  return unitsOfAgent(agent);
+}
+
+/** `agent` is such as `systemd:postfix` or `ocf:heartbeat:postfix`. */
+export function unitsOfAgent(agent: string): string[] {
+  const [, type] = /^(?:systemd|service|lsb):([^/]+)$/.exec(agent) ?? [];
+  if (type !== undefined) return [unitName(type)];
+  return agent.startsWith("ocf:") ? (knownAgent(agent).units ?? []).map(unitName) : [];
+}
+
+/** Whether one of `units` is in `list`, itself or as its template. */
+export function isAmongUnits(units: readonly string[], list: readonly string[]): boolean {
+  return units.some((unit) => list.includes(unit) || list.includes(unit.replace(/@.*\./, "@.")));
 }
 
 /** Whether the cluster starts the resource through its unit. The agent nfsserver does that too. */

@@ -26,11 +26,19 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "alert-agent-missing.next": "请在该节点安装它，并允许用户 hacluster 执行。",
   "alert-agent-missing.text": "告警代理 {path} 在 {nodes} 上缺失或不可执行",
   "alert-cannot-mail.effect": "该节点担任 DC 期间不会发送事件邮件。",
-  "alert-cannot-mail.next": "请在该节点安装邮件传输代理，或使用 webhook。然后在每个节点上测试：",
+  "alert-cannot-mail.next":
+    "请在该节点安装邮件传输代理，或用告警选项 smtp 指定邮件服务器，或使用 webhook。然后在每个节点上测试：",
   "alert-cannot-mail.text": "{nodes} 上既未安装 sendmail，也未安装 mail",
+  "alert-needs-service.effect": "发送节点无法使用该服务时（例如该服务停机），邮件发不出去。",
+  "alert-needs-service.next":
+    "请用告警选项 smtp 指定集群之外的邮件服务器，或使用 webhook；见 'muster help alerts'。",
+  "alert-needs-service.text": "内置告警的邮件要经过 {ids}，而它由集群自己运行",
   "alert-recipient.effect": "它收不到任何消息。",
   "alert-recipient.next":
     "请用 'pcs alert recipient update' 为其指定一个邮件地址，或以 https:// 或 http:// 开头的网址。",
+  "alert-recipient.smtp": "无法理解 {id} 的选项 smtp",
+  "alert-recipient.smtp-next":
+    "请写成 HOST、HOST:PORT 或 smtps://HOST:PORT。登录信息请写在选项 smtp-user 和 smtp-password 中。",
   "alert-recipient.text": "告警接收方 {id} 不是有效地址",
   "alert-undelivered.next": "在修复原因之前，该接收方不会收到任何故障通知。集群会继续重试。",
   "alert-undelivered.text": "告警未能送达 {subject}",

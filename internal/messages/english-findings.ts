@@ -32,11 +32,20 @@ export const ENGLISH_FINDINGS = {
   "alert-agent-missing.text": "The alert agent {path} is missing or not executable on {nodes}",
   "alert-cannot-mail.effect": "While such a node is the DC, no mail about an incident is sent.",
   "alert-cannot-mail.next":
-    "Install a mail transfer agent there, or use a webhook. Then test it on each node:",
+    "Install a mail transfer agent there, name a mail server with the alert's option smtp, or use a webhook. Then test it on each node:",
   "alert-cannot-mail.text": "Neither sendmail nor mail is installed on {nodes}",
+  "alert-needs-service.effect":
+    "No mail is sent while the sending node cannot use that service, as when it is down.",
+  "alert-needs-service.next":
+    "Name a mail server outside the cluster with the alert's option smtp, or use a webhook; see 'muster help alerts'.",
+  "alert-needs-service.text":
+    "Mail of the built-in alert goes through {ids}, which the cluster itself runs",
   "alert-recipient.effect": "It gets no messages.",
   "alert-recipient.next":
     "Give it one mail address, or a web address that begins with https:// or http://, with 'pcs alert recipient update'.",
+  "alert-recipient.smtp": "The option smtp of {id} is not understood",
+  "alert-recipient.smtp-next":
+    "Write HOST, HOST:PORT or smtps://HOST:PORT. A login goes into the options smtp-user and smtp-password.",
   "alert-recipient.text": "The alert recipient {id} is not an address",
   "alert-undelivered.next":
     "That recipient hears of no fault until you repair the cause. The cluster keeps trying.",

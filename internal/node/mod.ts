@@ -1,6 +1,6 @@
 export { BUILT_IN_ALERT, builtInRecipients, type Recipient, readAlerts } from "./alerts/config.ts";
 export type { Look, LookAnswer } from "./alerts/look.ts";
-export { mailAddress, webAddress } from "./alerts/recipient.ts";
+export { type MailServer, mailAddress, mailServer, webAddress } from "./alerts/recipient.ts";
 export { Complaints } from "./complaints.ts";
 export { beginLife, LIFE_NOTE } from "./crash-loop.ts";
 export { nodeEndpoints } from "./endpoints.ts";

@@ -44,6 +44,7 @@ const tools = [
   "crm",
   "daemon",
   "sandbox",
+  "packages",
   "alert",
   "pcsd",
   "peers",

@@ -4,7 +4,6 @@ import { parseDurationMs, shell } from "../../base/mod.ts";
 import { historiesOf, likelyMistakes, statesOf } from "../../cib/mod.ts";
 import { lineage } from "../../forecast/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
-import { BUILT_IN_ALERT, mailAddress, readAlerts, webAddress } from "../../node/mod.ts";
 import {
   actionMeta,
   configuredOp,
@@ -16,10 +15,11 @@ import {
 } from "../../scheduler/mod.ts";
 import { monitorAddition } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { type Cluster, idsOf, namesOf, nounFor } from "../cluster.ts";
+import { type Cluster, idsOf, nounFor } from "../cluster.ts";
 import type { Service } from "../services.ts";
 import { seconds } from "../text.ts";
 import type { Check } from "../types.ts";
+import { ALERT_CHECKS } from "./alerts.ts";
 
 /** An operation that has used this share of its timeout may use all of it on a busy day. */
 const TIGHT_SHARE = 0.7;
@@ -221,54 +221,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
       };
     },
   },
-  {
-    id: "alert-agent-missing",
-    title: "an alert agent that is missing on a node",
-    basis: "observed",
-    severity: "warning",
-    trait: "unnoticed",
-    *find({ reports }) {
-      for (const path of new Set(reports.flatMap(({ missingAlerts }) => missingAlerts))) {
-        const nodes = reports
-          .filter(({ missingAlerts }) => missingAlerts.includes(path))
-          .map(({ node }) => node);
-        yield {
-          subject: path,
-          nodes,
-          text: say("alert-agent-missing.text", { path, nodes: nameList(nodes) }),
-          fix: shell`ls -l ${path}`,
-        };
-      }
-    },
-  },
-  {
-    id: "alert-recipient",
-    title: "a recipient of the built-in alert that is neither a mail address nor a web address",
-    basis: "computed",
-    severity: "warning",
-    trait: "unnoticed",
-    // The value is not shown, because the path of a webhook is a secret.
-    find: (cluster) =>
-      recipientsOf(cluster)
-        .filter(({ recipient }) => (webAddress(recipient) ?? mailAddress(recipient)) === null)
-        .map(({ id }) => ({ subject: id, text: say("alert-recipient.text", { id }) })),
-  },
-  {
-    id: "alert-cannot-mail",
-    title: "a node without a mail command, while the built-in alert has to send mail",
-    basis: "observed",
-    severity: "warning",
-    trait: "unnoticed",
-    *find(cluster) {
-      if (!recipientsOf(cluster).some(({ recipient }) => mailAddress(recipient) !== null)) return;
-      const nodes = namesOf(cluster.members).filter((name) =>
-        cluster.reports.some(({ node, canMail }) => node === name && canMail === false),
-      );
-      if (nodes.length === 0) return;
-      const text = say("alert-cannot-mail.text", { nodes: nameList(nodes) });
-      yield { nodes, text, fix: "muster alert test" };
-    },
-  },
+  ...ALERT_CHECKS,
   {
     id: "likely-mistake",
     title:
@@ -291,13 +244,6 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
         .map(({ text }) => ({ text, fix: "crm_verify --live-check --verbose" })),
   },
 ];
-
-/** Those of the built-in alert. Without any, it mails to root. */
-function recipientsOf({ working }: Cluster): { id: string; recipient: string }[] {
-  return readAlerts(working.cib, working.now)
-    .filter(({ path }) => path === BUILT_IN_ALERT)
-    .map(({ id, recipient }) => ({ id, recipient: recipient ?? "root" }));
-}
 
 /** The resources that are meant to run, without fence devices and connections. */
 function applications({ services }: Cluster): Service[] {

@@ -1,2 +1,3 @@
 /** Delivers the messages of the built-in alert. */
-export { deliver, mailProgram, recipientText, sendHeartbeat } from "./deliver.ts";
+export { deliver, recipientText, sendHeartbeat } from "./deliver.ts";
+export { absentMailServer, mailProgram, mailUnits } from "./sendmail.ts";

@@ -5,6 +5,7 @@ import { err, ok, type Result } from "../../base/mod.ts";
 import { type Recipient, webAddress } from "../../node/mod.ts";
 
 export const TIMEOUT_MS = 15_000;
+export const LONGEST_REASON = 300;
 const LONGEST_ANSWER = 16 * 1024;
 /** Where Debian, Red Hat and SUSE keep the authorities that the machine trusts. */
 const CA_BUNDLES = [
@@ -63,7 +64,7 @@ async function beginningOf({ body }: Response): Promise<string> {
 }
 
 /** Those of the runtime and the machine, and those in the file `own`. */
-function authorities(own: string | undefined): Result<string[]> {
+export function authorities(own: string | undefined): Result<string[]> {
   const bundles = [process.env["SSL_CERT_FILE"] ?? [], ...CA_BUNDLES].flat();
   const usual = [
     ...getCACertificates("default"),

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { VERSION } from "../../base/mod.ts";
 import type { NodeReport } from "../../check/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
-import { installed } from "./source.ts";
+import { installed } from "../packages/mod.ts";
 
 type Daemons = NonNullable<NodeReport["daemons"]>;
 

@@ -8,7 +8,7 @@ import {
   type SeenProcess,
 } from "../../check/mod.ts";
 import { rootPrefix, statFields, textOrEmpty, within } from "../../host/os/mod.ts";
-import { installed } from "./source.ts";
+import { installed } from "../packages/mod.ts";
 import { type ShownUnit, showUnits } from "./units.ts";
 
 const MOST_PROCESSES = 100;

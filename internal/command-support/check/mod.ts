@@ -10,5 +10,5 @@ export {
   recheck,
 } from "./inspect.ts";
 export { nodeReport } from "./node-report.ts";
-export { anyCib, fileSource, installed, liveSource, type Source } from "./source.ts";
+export { anyCib, fileSource, liveSource, type Source } from "./source.ts";
 export { showUnits } from "./units.ts";

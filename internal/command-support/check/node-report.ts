@@ -25,8 +25,9 @@ import { readSettings, splitDevices, timeoutsInDump } from "../../sbd/mod.ts";
 import { unpackConstraints, unpackStatus } from "../../scheduler/mod.ts";
 import type { Questions } from "../../status/mod.ts";
 import { Element } from "../../xml/mod.ts";
-import { mailProgram } from "../alert/mod.ts";
+import { mailProgram, mailUnits } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
+import { installed } from "../packages/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
 import { advisedBy, agentStates } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
@@ -36,7 +37,7 @@ import { GoodAnswers } from "./good-answers.ts";
 import { lookUpNeeds } from "./needs.ts";
 import { digestServiceFiles } from "./service-files.ts";
 import { brokerDefinitions, testConfigs, volumeSpaces } from "./services.ts";
-import { anyCib, installed } from "./source.ts";
+import { anyCib } from "./source.ts";
 import { unitStates } from "./units.ts";
 
 const FOLDERS = [Paths.cibFolder, "/var/log", "/run"];
@@ -68,6 +69,8 @@ export async function nodeReport(
     return running === null ? null : runChecks(BROKER_CHECKS, { ...files, running });
   });
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
+  const lookupMs = Math.max(SHORTEST_LOOKUP_MS, budgetMs);
+  const mail = mailPath(plan.mailHosts, lookupMs);
   const data = localData(plan.data, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
@@ -77,7 +80,7 @@ export async function nodeReport(
       testConfigs(plan.configTests, budgetMs),
       volumeSpaces(plan.volumes, budgetMs),
       isFencing().then((busy) => answers.askDevices(busy ? [] : plan.devices, deadline)),
-      addressesOf(conf, Math.max(SHORTEST_LOOKUP_MS, budgetMs)),
+      addressesOf(conf === null ? [] : addressNames(conf), lookupMs),
       sbdState(disks, machine.sbdSettings, budgetMs),
       runningDaemons(),
       ofBroker,
@@ -111,8 +114,8 @@ export async function nodeReport(
     volumes,
     devices,
     missingAlerts: plan.alerts.filter((path) => path.startsWith("/") && !isExecutable(path)),
-    canMail: mailProgram() !== null,
     isVirtual: isVirtualMachine(),
+    ...(await mail),
     sbd,
     findings: [
       ...runChecks(TAKE_OVER_CHECKS, facts),
@@ -157,11 +160,20 @@ function keyDigest(path: string): string | null {
   }
 }
 
-async function addressesOf(
-  conf: ConfSection | null,
+async function mailPath(
+  hosts: (string | null)[],
   limitMs: number,
-): Promise<NodeReport["addresses"]> {
-  const names = (conf === null ? [] : addressNames(conf)).filter((name) => isIP(name) === 0);
+): Promise<Pick<NodeReport, "canMail" | "mailUnits" | "mailAddresses">> {
+  const [units, addresses] = await Promise.all([
+    hosts.length === 0 ? [] : within(limitMs, mailUnits()),
+    addressesOf([...new Set(hosts.flatMap((host) => host ?? []))], limitMs),
+  ]);
+  const mailAddresses = Object.values(addresses).flat();
+  return { canMail: mailProgram() !== null, mailUnits: units ?? [], mailAddresses };
+}
+
+async function addressesOf(hosts: string[], limitMs: number): Promise<NodeReport["addresses"]> {
+  const names = hosts.filter((name) => isIP(name) === 0);
   const entries = names.map(async (name) => {
     const found = await within(
       limitMs,

@@ -4,7 +4,7 @@ import { lstat, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { configPathsIn, type NodePlan, type NodeReport } from "../../check/mod.ts";
 import { rootPrefix, underRoot, within } from "../../host/os/mod.ts";
-import { installed } from "./source.ts";
+import { installed } from "../packages/mod.ts";
 
 const MOST_FILES_IN_FOLDER = 200;
 const LARGEST_BYTES = 4 * 1024 * 1024;

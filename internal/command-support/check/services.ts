@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { isErasedBroker, type NodePlan, type NodeReport } from "../../check/mod.ts";
 import { baseEnvironment } from "../../host/agents/mod.ts";
 import { rootPrefix, within } from "../../host/os/mod.ts";
+import { installed } from "../packages/mod.ts";
 import { reasonOf, run, withoutSecrets } from "./agents.ts";
-import { installed } from "./source.ts";
 
 /** A service that is missing, or keeps its configuration elsewhere, is not tested. */
 export async function testConfigs(

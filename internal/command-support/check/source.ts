@@ -4,15 +4,13 @@ import { err, ok, type Result } from "../../base/mod.ts";
 import { type ClusterInput, startedCluster } from "../../check/mod.ts";
 import { drillConstraintIn, upgradeCib, whyInvalid } from "../../cib/mod.ts";
 import type { ConfSection } from "../../corosync-conf/mod.ts";
-import { spawn } from "../../host/agents/mod.ts";
 import { givenMachineName, Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
 import { namedVotes, quorumText } from "../../pcs/mod.ts";
 import type { Overview } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { now, readCib, readOverview, readVotes } from "../cluster/mod.ts";
+import { installed } from "../packages/mod.ts";
 import { cibOf, confOf, ownConf, readNamed, settingsOf } from "./files.ts";
-
-const TOOL_MS = 10_000;
 
 export interface Source extends ClusterInput {
   kind: "muster" | "pacemaker" | "stopped" | "file";
@@ -92,14 +90,4 @@ function sourceOf(kind: Source["kind"], cib: Element, confFile: ConfSection | nu
     self: "",
     overview: null,
   };
-}
-
-/** What a program of this machine prints; null if it is missing, fails or hangs. */
-export function installed(argv: string[], timeoutMs: number = TOOL_MS): Promise<string | null> {
-  const env = { PATH: `${process.env["PATH"] ?? ""}:/usr/sbin:/usr/bin:/sbin:/bin`, LC_ALL: "C" };
-  return new Promise((answer) =>
-    spawn.run({ argv, env, timeoutMs }, ({ outcome, code, stdout }) =>
-      answer(outcome === "exited" && code === 0 ? stdout : null),
-    ),
-  );
 }

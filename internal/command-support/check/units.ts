@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import type { NodePlan, NodeReport, Starter } from "../../check/mod.ts";
 import { rootPrefix, within } from "../../host/os/mod.ts";
-import { installed } from "./source.ts";
+import { installed } from "../packages/mod.ts";
 
 /** The settings by which one unit starts another. `Triggers` is that of a socket, a timer or a path. */
 const STARTS = ["Wants", "Requires", "BindsTo", "Upholds", "Triggers"];

@@ -14,7 +14,8 @@ import {
 } from "../../host/sbd/mod.ts";
 import type { MachineQuestion, MachineReport, WatchdogReport } from "../../init/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
-import { agentStates, installed, ownConf, settingsOf } from "../check/mod.ts";
+import { agentStates, ownConf, settingsOf } from "../check/mod.ts";
+import { installed } from "../packages/mod.ts";
 
 const LIMIT_MS = 5_000;
 /** Partition tables, file systems and volume managers leave a mark within this. */

@@ -142,11 +142,17 @@ export const answer = (said: Report["devices"][number]["answer"], target = "node
 export const disk = (path: string, uuid: string) => ({
   sbd: { disks: [path], uuids: [uuid], msgwait: 10 },
 });
-export const builtInAlert = (value: string) => (cib: Element) =>
-  void cib
-    .descendants("alert")[0]!
-    .set("path", "muster:incidents")
-    .append(xml(`<recipient id="r" value="${value}"/>`));
+export const builtInAlert =
+  (value: string, options = "") =>
+  (cib: Element) =>
+    void cib
+      .descendants("alert")[0]!
+      .set("path", "muster:incidents")
+      .append(
+        xml(
+          `<recipient id="r" value="${value}">${options && pairs("instance_attributes", options)}</recipient>`,
+        ),
+      );
 /** Fencing by watchdog, with these transient attributes on each node. */
 const watchdogs = (attributes: string): Case => ({
   properties: "stonith-enabled=true have-watchdog=true stonith-watchdog-timeout=10",
@@ -187,6 +193,15 @@ export const typed = (id: string, type: string, parameters = "") =>
     'type="svc"',
     `type="${type}"`,
   );
+export const unitResource = (id: string, settings = "") =>
+  service(id, settings && meta(settings)).replace(
+    'class="ocf" provider="test" type="svc"',
+    `class="systemd" type="${id}"`,
+  );
+export const mailServer = {
+  resources: unitResource("postfix"),
+  reports: { mailUnits: ["postfix.service"] },
+};
 const mount = typed("fs", "Filesystem", "device=/dev/sdb directory=/data fstype=xfs");
 const database = typed("db", "mysql", "datadir=/data/db config=/etc/my.cnf");
 const drbd = promotable(promotableService("web").replace('type="svc"', 'type="drbd"'));
@@ -565,6 +580,17 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ["alert-agent-missing", { report: { missingAlerts: ["/bin/true"] } }],
   ["alert-recipient", { cib: builtInAlert("hooks.example.com/key") }],
   ["alert-cannot-mail", { cib: builtInAlert("root"), report: { canMail: false } }, "alert test"],
+  ["alert-recipient", { cib: builtInAlert("ops@example.com", "smtp=https://mail.example.com") }],
+  ["alert-needs-service", { ...mailServer, cib: builtInAlert("root") }],
+  ["alert-needs-service", { ...mailServer, cib: builtInAlert("root", "smtp=127.0.0.1") }],
+  [
+    "alert-needs-service",
+    {
+      resources: typed("vip", "IPaddr2", "ip=10.0.0.25"),
+      cib: builtInAlert("ops@example.com", "smtp=mail.example.com"),
+      reports: { mailAddresses: ["10.0.0.25"] },
+    },
+  ],
   ["quorum-ignored", { properties: "no-quorum-policy=ignore" }, "no-quorum-policy=stop"],
   ["likely-mistake", { defaults: "resource-stickiness=1 migration-treshold=3" }],
   [

@@ -17,6 +17,7 @@ import {
   type Case,
   disk,
   inspected,
+  mailServer,
   typed,
   xml,
 } from "./cases.ts";
@@ -43,6 +44,14 @@ test.each<[string, Case]>([
   [
     "a webhook, on nodes without mail",
     { cib: builtInAlert("https://example.com/key"), reports: { canMail: false } },
+  ],
+  [
+    "mail by a server outside, from nodes without mail",
+    { cib: builtInAlert("ops@example.com", "smtp=192.0.2.25"), reports: { canMail: false } },
+  ],
+  [
+    "mail by a server outside, from a cluster that runs another",
+    { ...mailServer, cib: builtInAlert("ops@example.com", "smtp=192.0.2.25") },
   ],
   ["a device that says on", { reports: answer("on") }],
   [

@@ -230,8 +230,8 @@ test("the test command hands a mail to sendmail, and reports its failure", () =>
         '#!/bin/sh\n{ echo "$*"; cat; } >$HOME/got\n[ $2 != full ] || { echo no space >&2; exit 75; }\n',
     },
   );
-  expect(said.replace(/\/\S+\/sendmail/, "sendmail").split("\n")).toEqual([
-    "Sent a test message to mailto:ops@example.com",
+  expect(said.replace(/\/\S+\/sendmail/g, "sendmail").split("\n")).toEqual([
+    "Gave a test message for mailto:ops@example.com to sendmail. Only the mailbox shows whether it arrives.",
     "0",
     "-i ops@example.com",
     "To: ops@example.com",
