@@ -33,6 +33,8 @@ const Unit = z.object({
   /** Its own name, if it was asked about by an alias. */
   aliasOf: z.string().optional(),
   starters: z.array(Starter).optional(),
+  /** It counts as active, although its program has ended. */
+  hasExited: z.boolean().optional(),
   /** Its `KillMode` is `process` or `none`. */
   sparesProcesses: z.boolean().optional(),
   /** The file from which a generator has made it. */

@@ -25,6 +25,10 @@ export type CheckTarget =
       path: string;
       hostHeader?: string;
       statuses?: number[];
+      /** For TCP, with one character for each byte: what the server says first, what it is sent, and what it answers. */
+      greeting?: string;
+      send?: string;
+      expect?: string;
     }
   | { type: "program"; path: string };
 
@@ -80,6 +84,7 @@ export function parseCheckTarget(written: string): Result<CheckTarget> {
     return err(
       `cannot be run; copy the program to ${CHECK_FOLDER}/NAME on every node, and name it without arguments`,
     );
+  if (/^tcp:\S*\?.*[\s#]/.test(text)) return err("has a space or a #; write %20 or %23 for it");
   const url = /\s/.test(text) ? null : URL.parse(text);
   const type = (["http", "https", "tcp"] as const).find((each) => url?.protocol === `${each}:`);
   if (url === null || type === undefined) return err(`is not understood; ${FORMS}`);
@@ -88,7 +93,28 @@ export function parseCheckTarget(written: string): Result<CheckTarget> {
   const port = Number(url.port || { http: 80, https: 443, tcp: 0 }[type]);
   if (port === 0) return err(`names no port; ${FORMS}`);
   const host = url.hostname.replace(/^\[|\]$/g, "");
-  return ok({ type, host, port, path: url.pathname + url.search });
+  const texts = type === "tcp" ? parseTexts(url.search) : ok({});
+  return texts.ok
+    ? ok({ type, host, port, path: url.pathname + url.search, ...texts.value })
+    : texts;
+}
+
+/** Unlike in a form of the web, `+` stands for itself, as in `+OK`, and `%XX` for any byte. */
+function parseTexts(query: string): Result<Record<string, string>> {
+  const texts: Record<string, string> = {};
+  for (const pair of query.slice(1).split("&").filter(Boolean)) {
+    const [, key, value] = /^(greeting|send|expect)=(.+)$/.exec(pair) ?? [];
+    if (key === undefined || key in texts)
+      return err(
+        "is not understood; after the ?, write greeting=TEXT, send=TEXT&expect=TEXT, or both",
+      );
+    texts[key] = value!.replace(/%([\da-f]{2})/gi, (_, hex) =>
+      String.fromCharCode(Number.parseInt(hex, 16)),
+    );
+  }
+  if ("send" in texts && !("expect" in texts))
+    return err("sends a text, but names no answer; add &expect=TEXT, and put the check in quotes");
+  return ok(texts);
 }
 
 function metaOf(holders: Element[], name: string): string | undefined {

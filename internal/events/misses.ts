@@ -11,6 +11,7 @@ const MEANINGS = {
   refused: "no-answer",
   "no-http": "answer",
   "broken-off": "answer",
+  unexpected: "answer",
   "not-on-address": "pass",
   status: "answer",
   exit: "answer",

@@ -472,6 +472,11 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "unit-after-cluster.effect": "关机时，无论约束如何规定，systemd 都会先停止它。",
   "unit-after-cluster.next": "请从该单元的 After= 中移除 pacemaker.service 和 multi-user.target。",
   "unit-after-cluster.text": "{id} 的单元被排在集群之后",
+  "unit-unwatched.effect": "即使它启动的程序已终止，集群仍认为它在运行。",
+  "unit-unwatched.next":
+    "请为它添加健康检查（'muster help health-checks'），或让程序在前台运行。如果它不留下任何运行的程序，请确认：'muster check --acknowledge unit-unwatched:{id} --reason TEXT'",
+  "unit-unwatched.text":
+    '{id} 没有健康检查，而 {unit} 处于 "active (exited)" 状态，systemd 不监视它的任何进程',
   "unmanaged.next": "在你恢复对它的管理之前，集群不会恢复它。",
   "unmanaged.several": "{resources} 未受管理",
   "unmanaged.text": "{subject} 未受管理",

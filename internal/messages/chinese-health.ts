@@ -4,6 +4,7 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "miss.silent": "未及时应答",
   "miss.refused": "端口 {detail} 上没有程序在监听",
   "miss.no-http": "端口 {detail} 未给出 HTTP 应答就关闭了连接",
+  "miss.unexpected": "端口 {detail} 没有给出预期的应答",
   "miss.status": "HTTP 状态码 {detail}",
   "miss.exit": "检查程序以退出码 {detail} 结束",
   "miss.foreign-address": "{detail} 不是该节点的地址，而检查不会访问其他机器",

@@ -576,6 +576,12 @@ export const ENGLISH_FINDINGS = {
   "unit-after-cluster.next":
     "Remove pacemaker.service and multi-user.target from the unit's After=.",
   "unit-after-cluster.text": "{id} has a unit that is ordered after the cluster",
+  "unit-unwatched.effect":
+    "If the program that it has started dies, the cluster still counts it as started.",
+  "unit-unwatched.next":
+    "Give it a health check ('muster help health-checks'), or keep the program in the foreground. If it leaves no program running, say so: muster check --acknowledge unit-unwatched:{id} --reason TEXT",
+  "unit-unwatched.text":
+    '{id} has no health check, and systemd watches no process of {unit}, which is "active (exited)"',
   "unmanaged.next": "The cluster does not recover it until you manage it again.",
   "unmanaged.several": "{resources} are unmanaged",
   "unmanaged.text": "{subject} is unmanaged",

@@ -3,6 +3,7 @@ export const ENGLISH_HEALTH = {
   "miss.silent": "no answer in time",
   "miss.refused": "nothing listens on port {detail}",
   "miss.no-http": "port {detail} closed the connection without an HTTP answer",
+  "miss.unexpected": "port {detail} did not give the expected answer",
   "miss.status": "HTTP status {detail}",
   "miss.exit": "the check's program ended with exit code {detail}",
   "miss.foreign-address":

@@ -1,7 +1,7 @@
 /** Settings that are missing or wrong, and that do no harm until something fails. */
 
 import { parseDurationMs, shell } from "../../base/mod.ts";
-import { historiesOf, likelyMistakes, statesOf } from "../../cib/mod.ts";
+import { healthCheckOf, historiesOf, likelyMistakes, statesOf } from "../../cib/mod.ts";
 import { lineage } from "../../forecast/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import {
@@ -15,10 +15,11 @@ import {
 } from "../../scheduler/mod.ts";
 import { monitorAddition } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { type Cluster, idsOf, nounFor } from "../cluster.ts";
+import { type Cluster, idsOf, namesOf, nounFor } from "../cluster.ts";
 import type { Service } from "../services.ts";
 import { seconds } from "../text.ts";
 import type { Check } from "../types.ts";
+import { unitsOf } from "../units.ts";
 import { ALERT_CHECKS } from "./alerts.ts";
 
 /** An operation that has used this share of its timeout may use all of it on a busy day. */
@@ -134,6 +135,30 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
           text: say("no-promoted-monitor.text", { id }),
           command: monitorAddition(resource, "promoted"),
         };
+      }
+    },
+  },
+  {
+    id: "unit-unwatched",
+    title: "a unit that only starts something and exits, without a health check",
+    basis: "observed",
+    severity: "warning",
+    trait: "unnoticed",
+    *find({ services, reports }) {
+      for (const service of services) {
+        const { id, resource, activeOn } = service;
+        const [unit] = resource.cls === "ocf" ? [] : unitsOf(service);
+        const hasExited = reports.some(
+          ({ node, units }) => unit && units[unit]?.hasExited && namesOf(activeOn).includes(node),
+        );
+        // No node is named, so that an acknowledgement outlasts a move.
+        if (hasExited && healthCheckOf(resource.xml) === null)
+          yield {
+            subject: id,
+            resources: [id],
+            text: say("unit-unwatched.text", { id, unit: unit! }),
+            next: say("unit-unwatched.next", { id }),
+          };
       }
     },
   },

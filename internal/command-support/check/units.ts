@@ -7,7 +7,7 @@ import { installed } from "../packages/mod.ts";
 /** The settings by which one unit starts another. `Triggers` is that of a socket, a timer or a path. */
 const STARTS = ["Wants", "Requires", "BindsTo", "Upholds", "Triggers"];
 const PROPERTIES = [
-  "Id,LoadState,UnitFileState,FragmentPath,DropInPaths,After,KillMode",
+  "Id,LoadState,SubState,UnitFileState,FragmentPath,DropInPaths,After,KillMode",
   "ControlGroup,StateDirectory,ConsistsOf,SourcePath,TimersMonotonic",
   ...STARTS,
 ];
@@ -21,6 +21,8 @@ export interface ShownUnit {
   id: string;
   load: string;
   enabled: boolean;
+  /** It counts as active, although its program has ended. */
+  hasExited: boolean;
   after: string[];
   sparesProcesses: boolean;
   files: string[];
@@ -64,6 +66,7 @@ export function parseUnit(block: string): ShownUnit {
     runsAtStart: isTimer ? (afterBoot ? `${afterBoot}Sec` : pullsJob) : undefined,
     load: words("LoadState").join(),
     enabled: words("UnitFileState").join() === "enabled",
+    hasExited: words("SubState").join() === "exited",
     after: words("After"),
     sparesProcesses: ["process", "none"].includes(words("KillMode").join()),
     // The cluster puts drop-ins of its own under /run while a resource runs.
@@ -97,18 +100,21 @@ export async function unitStates(
   const ids = watched.map(([, { id }]) => id);
   const starters = await within(timeoutMs, startersOf(ids, resourceUnits, show));
   return Object.fromEntries(
-    existing.map(([name, { id, enabled, after, sparesProcesses, source, runsAtStart }]) => [
-      name,
-      {
-        enabled,
-        after,
-        ...(sparesProcesses && { sparesProcesses }),
-        ...(source && { source }),
-        ...(runsAtStart && { runsAtStart }),
-        ...(id !== name && { aliasOf: id }),
-        starters: starters?.get(id) ?? [],
-      },
-    ]),
+    existing.map(
+      ([name, { id, enabled, hasExited, after, sparesProcesses, source, runsAtStart }]) => [
+        name,
+        {
+          enabled,
+          after,
+          ...(hasExited && { hasExited }),
+          ...(sparesProcesses && { sparesProcesses }),
+          ...(source && { source }),
+          ...(runsAtStart && { runsAtStart }),
+          ...(id !== name && { aliasOf: id }),
+          starters: starters?.get(id) ?? [],
+        },
+      ],
+    ),
   );
 }
 

@@ -3,7 +3,7 @@ import { isIP, isIPv6 } from "node:net";
 import { canonicalAddress } from "../../base/mod.ts";
 import type { Miss } from "../../events/mod.ts";
 import { ownAddresses } from "../sockets/own-addresses.ts";
-import type { Target } from "./request.ts";
+import type { Target } from "./dialogue.ts";
 
 /** The kernel's tables are read again after so many ticks. */
 const FRESH_TICKS = 10;

@@ -5,6 +5,7 @@ import type { Cancel } from "../../ports/mod.ts";
 import { baseEnvironment } from "../agents/agent-environment.ts";
 import { spawn } from "../agents/spawn.ts";
 import { underRoot } from "../os/paths.ts";
+import { hasAddress } from "../sockets/own-addresses.ts";
 
 /** With these a shell says that it could not run a command. */
 const NOT_RUN = [126, 127];
@@ -14,7 +15,7 @@ export function runProgram(
   watch: Extract<Watch, { kind: "service" }>,
   done: (sample: Sample) => void,
 ): Cancel {
-  const { target, resource } = watch;
+  const { target, resource, addresses } = watch;
   const path = underRoot(target.path);
   const unusable: Sample = { miss: { code: "bad-program", detail: target.path } };
   if (![path, dirname(path)].every(isOursAlone)) {
@@ -22,7 +23,10 @@ export function runProgram(
     return () => undefined;
   }
   const inherited = Object.entries(baseEnvironment()).filter(([name]) => !/_proxy$/i.test(name));
-  const env = Object.fromEntries(inherited);
+  const env = {
+    ...Object.fromEntries(inherited),
+    MUSTER_ADDRESS: addresses.find(hasAddress) ?? "",
+  };
   // The sampler ends it in time, by a clock that stands still with the machine.
   return spawn.run(
     { argv: [path, resource], env, timeoutMs: 10 * longestWaitMs(watch) },

@@ -1,18 +1,14 @@
 /** Asks a service on this machine. It uses a plain socket, so no proxy, name lookup or redirect can lead elsewhere. */
 
-import { isIP, isIPv6 } from "node:net";
+import { isIP } from "node:net";
 import type { Socket } from "bun";
-import { CHECK_USER_AGENT, type CheckTarget } from "../../cib/mod.ts";
 import type { Miss } from "../../events/mod.ts";
 import type { Sample } from "../../health/mod.ts";
 import type { Cancel } from "../../ports/mod.ts";
 import { hasAddress } from "../sockets/own-addresses.ts";
-import { MOST_BYTES, readAnswer } from "./answer.ts";
+import { MOST_BYTES } from "./answer.ts";
+import { dialogueOf, type Target } from "./dialogue.ts";
 
-export type Target = Exclude<CheckTarget, { type: "program" }>;
-
-/** After the verdict, a server gets this long to close the connection. */
-const CLOSING_SECONDS = 4;
 /** This machine lacks something, which says nothing about the service. */
 const OWN_ERRORS = ["EMFILE", "ENFILE", "ENOMEM", "ENOBUFS", "EACCES", "EPERM"];
 
@@ -30,34 +26,32 @@ export function request(target: Target, done: (sample: Sample) => void): Cancel 
   const miss = (code: Miss["code"], detail: string): void => done({ miss: { code, detail } });
   let connected: Socket | null = null;
   let isCancelled = false;
-  let text = "";
+  let heard = "";
+  let ending: Timer | undefined;
+  const dialogue = dialogueOf(target);
+  const goOn = (opened: Socket): void => {
+    const { say, result, endsInMs } = dialogue.next(heard);
+    if (say) opened.write(Buffer.from(say, "latin1"));
+    if (result) done(result);
+    clearTimeout(ending);
+    if (heard.length >= MOST_BYTES) opened.terminate();
+    else if (endsInMs === 0) opened.end();
+    else if (endsInMs) ending = setTimeout(() => opened.terminate(), endsInMs);
+  };
   const socket = {
     open(opened: Socket): void {
       connected = opened;
       if (isCancelled) opened.terminate();
-      else if (type === "http") opened.write(requestText(target));
-      else if (type === "tcp") {
-        done({});
-        opened.end();
-      }
+      else if (type !== "https") goOn(opened);
     },
-    handshake(opened: Socket): void {
-      opened.write(requestText(target));
-    },
+    handshake: goOn,
     data(opened: Socket, data: Buffer): void {
-      if (text.length < MOST_BYTES) text += data.toString("latin1", 0, MOST_BYTES);
-      const answer = readAnswer(text);
-      const isWrong = answer && answer.status >= 400 && !target.statuses?.includes(answer.status);
-      if (isWrong) miss("status", String(answer.status));
-      else if (answer?.isWhole) done({});
-      // The rest is read, because servers log a connection that is reset.
-      if (text.length >= MOST_BYTES) opened.terminate();
-      else if (isWrong || answer?.isWhole || !"HTTP/".startsWith(text.slice(0, 5)))
-        opened.timeout(CLOSING_SECONDS);
+      if (heard.length < MOST_BYTES) heard += data.toString("latin1", 0, MOST_BYTES);
+      goOn(opened);
     },
-    timeout: (opened: Socket): void => opened.terminate(),
     close(): void {
-      if (connected !== null) miss(readAnswer(text) ? "broken-off" : "no-http", String(port));
+      clearTimeout(ending);
+      if (connected !== null) done({ miss: dialogue.brokenOff(heard) });
     },
     error: (): void => undefined,
   };
@@ -82,10 +76,4 @@ export function request(target: Target, done: (sample: Sample) => void): Cancel 
     isCancelled = true;
     connected?.terminate();
   };
-}
-
-function requestText({ type, host, port, path, hostHeader }: Target): string {
-  const name = isIPv6(host) ? `[${host}]` : host;
-  const authority = port === (type === "http" ? 80 : 443) ? name : `${name}:${port}`;
-  return `GET ${path} HTTP/1.1\r\nHost: ${hostHeader ?? authority}\r\nUser-Agent: ${CHECK_USER_AGENT}\r\nAccept: */*\r\nConnection: close\r\n\r\n`;
 }

@@ -202,6 +202,9 @@ export const mailServer = {
   resources: unitResource("postfix"),
   reports: { mailUnits: ["postfix.service"] },
 };
+export const exited = {
+  units: { "stack.service": { enabled: false, after: [], hasExited: true } },
+};
 const mount = typed("fs", "Filesystem", "device=/dev/sdb directory=/data fstype=xfs");
 const database = typed("db", "mysql", "datadir=/data/db config=/etc/my.cnf");
 const drbd = promotable(promotableService("web").replace('type="svc"', 'type="drbd"'));
@@ -591,6 +594,7 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
       reports: { mailAddresses: ["10.0.0.25"] },
     },
   ],
+  ["unit-unwatched", { resources: unitResource("stack"), reports: exited }],
   ["quorum-ignored", { properties: "no-quorum-policy=ignore" }, "no-quorum-policy=stop"],
   ["likely-mistake", { defaults: "resource-stickiness=1 migration-treshold=3" }],
   [

@@ -16,9 +16,11 @@ import {
   CASES,
   type Case,
   disk,
+  exited,
   inspected,
   mailServer,
   typed,
+  unitResource,
   xml,
 } from "./cases.ts";
 
@@ -52,6 +54,10 @@ test.each<[string, Case]>([
   [
     "mail by a server outside, from a cluster that runs another",
     { ...mailServer, cib: builtInAlert("ops@example.com", "smtp=192.0.2.25") },
+  ],
+  [
+    "a unit that has exited, with a health check",
+    { resources: unitResource("stack", "health-check=http://localhost/"), reports: exited },
   ],
   ["a device that says on", { reports: answer("on") }],
   [

@@ -68,6 +68,36 @@ describe.concurrent("a server", () => {
     expect(await resultOf(`http://localhost:${server.port}/`)).toStartWith(expected);
   });
 
+  test.each([
+    ["greeting=220", "220 ready\r\n", {}, "passing"],
+    ["expect=*%20OK", "* OK ready\r\n", {}, "passing"],
+    ["greeting=220", "", {}, "failing miss=silent"],
+    ["greeting=220", "421 busy\r\n", {}, "failing miss=unexpected"],
+    ["send=PING&expect=+PONG", "", { "PING\r\n": "+PONG\r\n" }, "passing"],
+    ["send=PING&expect=+PONG", "", { "PING\r\n": "-LOADING\r\n" }, "failing miss=unexpected"],
+    ["greeting=220&send=QUIT&expect=221", "220 a\r\n", { "QUIT\r\n": "221 bye\r\n" }, "passing"],
+    ["greeting=OK&send=NOOP&expect=OK", "+OK\r\n", {}, "failing miss=silent"],
+    ["send=%C0%00&expect=%d0%00", "", { "\xc0\x00": "\xd0\x00" }, "passing"],
+  ])(
+    "that is asked %s, greets with %j and knows %j",
+    async (query, greeting, answers, expected) => {
+      const known: Record<string, string> = answers;
+      using server = Bun.listen({
+        hostname: "127.0.0.1",
+        port: 0,
+        socket: {
+          open: (socket) => void socket.write(greeting),
+          data: (socket, asked) =>
+            void socket.write(Buffer.from(known[asked.toString("latin1")] ?? "", "latin1")),
+        },
+      });
+      expect(await resultOf(`tcp://localhost:${server.port}?${query}`, 4_000)).toStartWith(
+        expected,
+      );
+    },
+    30_000,
+  );
+
   test("that pauses in its answer has the whole timeout", async () => {
     using server = Bun.listen({
       hostname: "127.0.0.1",
@@ -168,6 +198,9 @@ test.each([
   ["/bin/true", "cannot be run"],
   [`${CHECK_FOLDER}/../x`, "cannot be run"],
   ["tcp://localhost", "names no port"],
+  ["tcp://localhost:25?expct=220", "after the ?, write"],
+  ["tcp://localhost:6379?send=PING", "put the check in quotes"],
+  ["tcp://localhost:143?greeting=* OK", "write %20"],
   ["http://me:secret@localhost/", "cannot hold a user or password"],
 ])("%s is refused", (text, why) => {
   expect(parseCheckTarget(text)).toEqual({ ok: false, error: expect.stringContaining(why) });
