@@ -15,6 +15,7 @@ export * from "./limits.ts";
 export * from "./md5.ts";
 export * from "./nearest.ts";
 export * from "./ocf.ts";
+export * from "./path.ts";
 export { PosixPattern } from "./pattern/pattern.ts";
 export * from "./plain-text.ts";
 export * from "./printable.ts";

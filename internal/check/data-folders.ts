@@ -1,4 +1,5 @@
 /** From what a service's processes have open and mounted, to the folders of this machine in which it keeps data. */
+import { isWithin } from "../base/mod.ts";
 import type { DataWatch } from "./data.ts";
 
 /** A row of /proc/PID/mountinfo. */
@@ -27,9 +28,11 @@ interface WrittenFile {
 
 /** The file systems whose content outlasts a boot, and that no other machine sees. */
 const LOCAL = /^(ext[234]|xfs|btrfs|zfs|f2fs|jfs|bcachefs|overlay)$/;
-/** Logs, caches and temporary files. */
+/** Logs, caches, temporary files and the seeds of random numbers. */
 const DISPENSABLE =
-  /\/\.?(logs?|cache|te?mp|run|lock|spool\/squid)(\/|$)|[._-](log(\.\d+)?|out|err|run|pid|lock|lck|tmp)$/i;
+  /\/\.?(logs?|cache|te?mp|run|lock|spool\/squid)(\/|$)|[._-](log(\.\d+)?|out|err|run|pid|lock|lck|tmp)$|(cache(\.\w+)?|\/prng_\w+|random.seed)$/i;
+/** Many packages put a file into these. */
+const COMMON_STATE = /^\/var\/lib\/(systemd|dpkg|rpm|ucf|misc|alternatives|selinux)$/;
 /** A container gets its host name, its secrets and its settings through mounts too. */
 const NO_VOLUME = /^\/((usr\/local\/)?etc|dev|proc|sys)\//;
 const MOST_FOLDERS = 20;
@@ -49,11 +52,26 @@ export function parseMounts(mountinfo: string): Mount[] {
   );
 }
 
-/** `machine` has the mounts of the machine itself. The paths in `watch` must have no symbolic links. */
+/** The folders of a service's packages. */
+export interface Packaged {
+  folders: string[];
+  /** The files in one of them that are not empty, and that the package has not brought. This reads the disk. */
+  filesIn(folder: string): Iterable<string>;
+}
+
+/** Of the paths of a package, the folders in which its program keeps state or a queue. */
+export function stateFoldersIn(paths: readonly string[]): string[] {
+  return paths.filter(
+    (path) => /^\/var\/(lib|spool)\/[^/]+$/.test(path) && !COMMON_STATE.test(path),
+  );
+}
+
+/** `machine` has the mounts of the machine itself. The folders that are given must have no symbolic links. */
 export function localFolders(
   watch: Pick<DataWatch, "named" | "mounted" | "hasOtherMounts">,
   processes: readonly SeenProcess[],
   machine: readonly Mount[],
+  packaged: Packaged = { folders: [], filesIn: () => [] },
 ): string[] {
   // Only a MariaDB that replicates by Galera has this file.
   if (processes.some(({ written }) => written.some(({ path }) => path.endsWith("/galera.cache"))))
@@ -69,9 +87,16 @@ export function localFolders(
   };
   const volumes = processes.flatMap(({ mounts }) => volumesOf(mounts, machine));
   // Whoever mounts a part of a folder has chosen what moves. Files that are open beside that part still count.
-  const declared = [...new Set([...watch.named, ...volumes])].filter(
-    (folder) => staysBehind(folder) && !watch.mounted.some((each) => isWithin(each, folder)),
-  );
+  const isWhollyLocal = (folder: string): boolean =>
+    staysBehind(folder) && !watch.mounted.some((each) => isWithin(each, folder));
+  const holdsData = (folder: string): boolean =>
+    Iterator.from(packaged.filesIn(folder)).some((path) => !DISPENSABLE.test(path));
+  const declared = [
+    ...new Set([
+      ...[...watch.named, ...volumes].filter(isWhollyLocal),
+      ...packaged.folders.filter(isWhollyLocal).filter(holdsData),
+    ]),
+  ];
   const written = processes
     .flatMap((process) => writtenBy(process, machine))
     .filter(({ path }) => !declared.some((folder) => isWithin(path, folder)) && staysBehind(path))
@@ -141,8 +166,4 @@ function mountOf(path: string, mounts: readonly Mount[]): Mount | undefined {
 
 function moved(path: string, from: string, to: string): string {
   return `${to}/${path.slice(from.length)}`.replace(/\/+/g, "/").replace(/(?<=.)\/$/, "");
-}
-
-function isWithin(path: string, folder: string): boolean {
-  return `${path}/`.startsWith(folder.replace(/\/?$/, "/"));
 }

@@ -6,7 +6,7 @@ export { BROKER_CHECKS, isErasedBroker } from "./broker.ts";
 export { newFindings } from "./change.ts";
 export { type Cluster, type ClusterInput, clusterOf, isLoopback, withSurvey } from "./cluster.ts";
 export { DATA_CHECKS, type DataWatch, dataWatchesOf } from "./data.ts";
-export { localFolders, parseMounts, type SeenProcess } from "./data-folders.ts";
+export { localFolders, parseMounts, type SeenProcess, stateFoldersIn } from "./data-folders.ts";
 export type { SingleFailure } from "./failures.ts";
 export { BOOT_PATHS, bootRivals, type Need, needKey } from "./needs.ts";
 export { dependentServices, type NodePlan, planFor, type Validation } from "./plan.ts";

@@ -6,18 +6,22 @@ import {
   type NodeReport,
   parseMounts,
   type SeenProcess,
+  stateFoldersIn,
 } from "../../check/mod.ts";
 import { rootPrefix, statFields, textOrEmpty, within } from "../../host/os/mod.ts";
-import { installed } from "../packages/mod.ts";
+import { installed, type Package } from "../packages/mod.ts";
 import { type ShownUnit, showUnits } from "./units.ts";
 
 const MOST_PROCESSES = 100;
 /** Of one process. A server opens its files before its clients' connections. */
 const MOST_DESCRIPTORS = 500;
+/** Of one folder of a package, with all below it. */
+const MOST_ENTRIES = 5_000;
 
 /** A service that cannot be looked at in time is left out. The nodes of a sandbox share one disk. */
 export async function localData(
   watches: readonly DataWatch[],
+  packages: Promise<ReadonlyMap<string, Package> | null>,
   timeoutMs: number,
 ): Promise<NodeReport["localData"]> {
   const found: Record<string, string[]> = {};
@@ -30,13 +34,20 @@ export async function localData(
       const units = await withTheirParts(watch.units);
       const pids = all.filter(ownerTest(watch, units)).map(({ pid }) => pid);
       const stateFolders = units.flatMap(({ stateFolders }) => stateFolders);
-      const [named, mounted] = await Promise.all([
+      const known = await packages;
+      const shipped = watch.units.flatMap((unit) => known?.get(unit)?.paths ?? []);
+      const [named, mounted, owned] = await Promise.all([
         withoutLinks([...watch.named, ...stateFolders], timeoutMs),
         withoutLinks(watch.mounted, timeoutMs),
+        withoutLinks(stateFoldersIn(shipped), timeoutMs),
       ]);
-      if (named === null || mounted === null) continue;
+      if (named === null || mounted === null || owned === null) continue;
       const processes = pids.slice(0, MOST_PROCESSES).map(seenProcess);
-      const folders = localFolders({ ...watch, named, mounted }, processes, machine);
+      const points = new Set(machine.map(({ point }) => point));
+      const folders = localFolders({ ...watch, named, mounted }, processes, machine, {
+        folders: owned,
+        filesIn: (folder) => filledFiles(folder, new Set(shipped), points),
+      });
       if (folders.length > 0) found[watch.resource] = folders;
     }
   };
@@ -81,6 +92,26 @@ async function withoutLinks(paths: string[], timeoutMs: number): Promise<string[
   if (paths.length === 0) return [];
   const printed = await installed(["realpath", "-m", "--", ...paths], timeoutMs);
   return printed?.trimEnd().split("\n") ?? null;
+}
+
+/** The files below a folder that hold something, without those that are `shipped`. It enters no link and no mount. */
+export function* filledFiles(
+  top: string,
+  shipped: ReadonlySet<string>,
+  mountPoints: ReadonlySet<string>,
+): Generator<string> {
+  const folders = [top];
+  let seen = 0;
+  // The list grows while it is walked.
+  for (const folder of folders)
+    for (const entry of orNothing(() => readdirSync(folder, { withFileTypes: true }), [])) {
+      const path = `${folder}/${entry.name}`;
+      if (++seen > MOST_ENTRIES) return;
+      if (mountPoints.has(path)) continue;
+      if (entry.isDirectory()) folders.push(path);
+      else if (entry.isFile() && !shipped.has(path) && orNothing(() => statSync(path).size, 0) > 0)
+        yield path;
+    }
 }
 
 export function seenProcess(pid: string): SeenProcess {

@@ -27,7 +27,7 @@ import type { Questions } from "../../status/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { mailProgram, mailUnits } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
-import { installed } from "../packages/mod.ts";
+import { installed, packagesOfUnits } from "../packages/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
 import { advisedBy, agentStates } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
@@ -71,7 +71,8 @@ export async function nodeReport(
   const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const lookupMs = Math.max(SHORTEST_LOOKUP_MS, budgetMs);
   const mail = mailPath(plan.mailHosts, lookupMs);
-  const data = localData(plan.data, budgetMs);
+  const packages = packagesOfUnits(plan.rivalUnits).catch(() => null);
+  const data = localData(plan.data, packages, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),

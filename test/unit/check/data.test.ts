@@ -1,13 +1,15 @@
 /** Which data would stay behind, and what follows from that. */
 import { expect, test } from "bun:test";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import {
   clusterOf,
   dataWatchesOf,
   localFolders,
   parseMounts,
+  stateFoldersIn,
 } from "../../../internal/check/mod.ts";
-import { seenProcess } from "../../../internal/command-support/check/data.ts";
+import { filledFiles, seenProcess } from "../../../internal/command-support/check/data.ts";
 import { parseUnit } from "../../../internal/command-support/check/units.ts";
 import { judge, setAcknowledgement } from "../../../internal/status/mod.ts";
 import { objections, snapshotOf } from "../../../internal/work/mod.ts";
@@ -87,7 +89,32 @@ test("a container's writable volumes count by their folders on the machine, and 
   expect(localFolders(NOTHING, [{ mounts, written }], MACHINE)).toEqual(["/srv/wiki"]);
 });
 
+test("of a package's folders, the queue is named, and not the one with a lock, a seed and a cache", () => {
+  const files: Record<string, string[]> = {
+    "/var/lib/postfix": ["master.lock", "prng_exch", "smtp_scache.db"],
+    "/var/spool/postfix": ["pid/master.pid", "deferred/A/A1B2"],
+  };
+  const shipped = ["/var/lib", "/var/lib/misc", "/var/spool/postfix/etc", ...Object.keys(files)];
+  const filesIn = (folder: string) => files[folder]!.map((name) => `${folder}/${name}`);
+  const packaged = { folders: stateFoldersIn(shipped), filesIn };
+  const open = writing(...filesIn("/var/lib/postfix"));
+  const found = (...mounted: string[]) =>
+    localFolders({ ...NOTHING, mounted }, open, MACHINE, packaged);
+  expect(found("/var/mail")).toEqual(["/var/spool/postfix"]);
+  expect(found("/var/mail", "/var/spool/postfix")).toEqual([]);
+});
+
 const at = scratch();
+
+test("a folder holds what is neither empty, nor shipped, nor behind a link or a mount", () => {
+  for (const folder of ["state/queue", "state/mounted"]) mkdirSync(at(folder), { recursive: true });
+  for (const name of ["queue/mail", "mounted/a", "shipped"])
+    writeFileSync(at(`state/${name}`), "x");
+  writeFileSync(at("state/empty"), "");
+  symlinkSync("queue", at("state/link"));
+  const [shipped, mounts] = [new Set([at("state/shipped")]), new Set([at("state/mounted")])];
+  expect([...filledFiles(at("state"), shipped, mounts)]).toEqual([at("state/queue/mail")]);
+});
 
 test("a real process shows the files that it writes, and no others", async () => {
   const script =
