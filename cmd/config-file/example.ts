@@ -14,6 +14,7 @@ import {
   exampleIds,
   fillExample,
   haproxyExample,
+  listOf,
   NFS_SAMPLES,
   nfsExample,
   readWishes,
@@ -44,11 +45,12 @@ interface Example {
 
 const CHOICES = {
   data: "data=none|nfs|disk|drbd  where its data live",
-  directory: "[directory=/var/lib/shop]  the folder of the data",
+  directory: "[directory=/var/lib/shop[,...]]  the folders of the data",
   device: "[device=SERVER:/FOLDER or /dev/...]  what is mounted there",
   fstype: "[fstype=ext4]",
   drbd: "[drbd=r0]",
   check: "[check=http://localhost/]  a health check; see 'muster help health-checks'",
+  "address-first": "[address-first=yes]  for a service that binds its floating address",
   failover: "[failover=fast]  without data, do not wait for fencing; see 'muster help haproxy'",
   version: "[version=17]  if several are installed",
 };
@@ -66,9 +68,18 @@ const EXAMPLES = new Map<string, Example>([
     "service",
     {
       source: serviceExample,
-      about: "your own systemd unit, container or timer; see 'muster help own-application'",
+      about: "your own systemd units, container or timer; see 'muster help own-application'",
       samples: { unit: "nginx" },
-      choices: ["data", "directory", "device", "fstype", "drbd", "check", "failover"],
+      choices: [
+        "data",
+        "directory",
+        "device",
+        "fstype",
+        "drbd",
+        "check",
+        "address-first",
+        "failover",
+      ],
     },
   ],
   [
@@ -141,6 +152,8 @@ ${LIST.join("\n")}`,
       "a systemd unit without data, behind an address",
     "muster example service unit=mariadb data=disk device=/dev/sdb directory=/var/lib/mysql address=192.0.2.11":
       "a database on a shared disk",
+    "muster example service unit=postfix,dovecot data=drbd directory=/var/mail,/var/spool/postfix address=192.0.2.15":
+      "two units with two folders; check=... takes a list in the order of the units",
   },
   exitCodes: { 0: "printed", 1: "a wrong command line" },
   usageCode: 1,
@@ -169,7 +182,12 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
   const primitives = configuration?.descendants("primitive");
   const agents = primitives?.map((each) => `${each.get("class")}:${each.get("type")}`) ?? null;
   const isUnanswered = name === "service" && !values.has("data");
-  if (isUnanswered && (isFast || addresses.length > 1 || DATA_WORDS.some((key) => values.has(key))))
+  const needsAnswer =
+    isFast ||
+    addresses.length > 1 ||
+    listOf(values.get("unit")).length > 1 ||
+    [...DATA_WORDS, "address-first"].some((key) => values.has(key));
+  if (isUnanswered && needsAnswer)
     throw new UsageError(
       "first say where the data live: data=none, data=nfs, data=disk or data=drbd",
     );
@@ -237,15 +255,13 @@ function adaptGalera(text: string, nodes: string[]): string {
 function readValues(words: string[], keys: string[]): Map<string, string> {
   const values = new Map<string, string>();
   for (const word of words) {
-    const [, key = "", value = ""] = /^(\w+)=(.+)$/.exec(word) ?? [];
+    const [, key = "", value = ""] = /^([\w-]+)=(.+)$/.exec(word) ?? [];
     if (!keys.includes(key))
       throw new UsageError(
         `cannot use '${word}'; this example takes ${keys.map((each) => `${each}=...`).join(" ")}`,
       );
     if (values.has(key))
-      throw new UsageError(
-        `'${key}' is given twice; separate several addresses or nodes with commas`,
-      );
+      throw new UsageError(`'${key}' is given twice; separate several values with commas`);
     values.set(key, value);
   }
   return values;

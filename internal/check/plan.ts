@@ -80,7 +80,9 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
         return [];
       const parameters = resourceParameters(working, resource, node);
       const [path, options = ""] = [parameters.get("directory"), parameters.get("options")];
-      return path === undefined || options.split(",").includes("ro") ? [] : { resource: id, path };
+      // A bound folder has the space of the file system that it comes from.
+      const isExempt = options.split(",").some((each) => each === "ro" || each === "bind");
+      return path === undefined || isExempt ? [] : { resource: id, path };
     }),
     devices: node === undefined || node.isRemote ? [] : deviceQuestions(working, node),
     needs: needsOf(all),

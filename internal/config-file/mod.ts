@@ -17,10 +17,10 @@ export {
 export { messageText, planText } from "./plan/text.ts";
 export { type Failure, OUTDATED } from "./plan/write.ts";
 export {
-  DATA_WORDS,
   haproxyExample,
   NFS_SAMPLES,
   nfsExample,
   serviceExample,
 } from "./service/examples.ts";
-export { readWishes } from "./service/wishes.ts";
+export { DATA_WORDS } from "./service/storage.ts";
+export { listOf, readWishes } from "./service/wishes.ts";

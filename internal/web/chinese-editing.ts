@@ -57,12 +57,13 @@ export const CHINESE_EDITING = {
   Service: "服务",
   Data: "数据",
   "systemd unit": "systemd 单元",
-  "A service, a container's unit or a timer. It must be installed and disabled on every node.":
-    "服务、容器的单元或定时器。它必须在每个节点上都已安装并已禁用。",
+  "A service, a container's unit or a timer, installed and disabled on every node. Separate several with commas; they start in this order.":
+    "服务、容器的单元或定时器，须在每个节点上都已安装并已禁用。多个之间用逗号分隔，按此顺序启动。",
   "Floating addresses": "浮动地址",
   "Separate several with commas. A timer needs none.": "多个之间用逗号分隔。定时器不需要地址。",
   "Health check": "健康检查",
-  "Without one, a service that hangs goes unnoticed.": "没有健康检查，服务挂起也不会被发现。",
+  "Without one, a service that hangs goes unnoticed. For several units, give a list in their order.":
+    "没有健康检查，服务挂起也不会被发现。有多个单元时，请按其顺序列出。",
   "Where do its data live?": "它的数据存放在哪里？",
   "It has no data": "它没有数据",
   "On an NFS server": "在 NFS 服务器上",
@@ -72,6 +73,9 @@ export const CHINESE_EDITING = {
   "What is mounted there": "挂载到该目录的设备",
   "SERVER:/FOLDER for NFS, or a disk's path in /dev/disk/by-id.":
     "NFS 填 SERVER:/FOLDER，磁盘填 /dev/disk/by-id 中的路径。",
+  "Start the address first": "先启动地址",
+  "For a service that binds its floating address. By default, it does if the check names that address.":
+    "用于绑定浮动地址的服务。默认情况下，健康检查中写了该地址时才这样做。",
   "DRBD resource": "DRBD 资源",
   "Only on these nodes": "仅限这些节点",
   "Separate several with commas.": "多个之间用逗号分隔。",

@@ -31,7 +31,9 @@ const DRBD = "data=drbd directory=/var/lib/shop";
 
 /** An error is returned as the text. */
 function build(line: string, example = serviceExample, site = SITE) {
-  const words = new Map(line.match(/\S+/g)?.map((word) => word.split("=") as [string, string]));
+  const words = new Map(
+    line.match(/\S+/g)?.map((word) => word.split(/=(.*)/, 2) as [string, string]),
+  );
   const wishes = readWishes(words);
   const built = wishes.ok ? example(words, wishes.value, site) : wishes;
   return built.ok ? built.value : { text: built.error, warnings: [] };
@@ -56,13 +58,19 @@ test.each([
   ["shop", `${DISK} ${ONE} nodes=node1,node2,node3`, 1],
   ["shop", `${DRBD} ${ONE}`, 1],
   ["shop", `${DRBD} ${TWO} drbd=web`, 1],
+  ["shop,shop-worker", `data=none ${TWO}`, 3],
+  ["shop,shop.socket", `${DISK},/var/spool/shop ${ONE}`, 1],
+  ["shop,shop-worker", `${NFS},/var/spool/shop ${TWO}`, 1],
+  ["shop", `${DRBD},/var/spool/shop ${TWO} address-first=yes`, 1],
+  ["shop", `data=none ${ONE} check=tcp://10.0.0.8:53`, 1],
+  ["shop", `data=none ${ONE} check=tcp://10.0.0.8:53 address-first=no`, 3],
 ])(
   "%s with %s runs on %d nodes, survives each failure, and has no finding",
   async (unit, words, copies) => {
     const cluster = await clusterWith(BASE, `unit=${unit} ${words}`);
     const { findings } = checkFailures(cluster);
     expect(judge(cluster.state, [...findings, ...checkCluster(cluster)]).findings).toEqual([]);
-    const stem = unit.replace(".timer", "");
+    const stem = unit.replace(/[.,].*/, "");
     const own = cluster.state.resources.filter(
       ({ id }) => id.startsWith(stem) && id !== "shop-drbd",
     );
@@ -95,6 +103,39 @@ test("the data come before the unit, and the addresses after it and at the same 
   });
 });
 
+test.each([
+  [`${DISK} ${ONE} check=tcp://10.0.0.8:1884`, "shop-data shop-address shop"],
+  [`${DISK} address=2001:DB8::8 check=http://[2001:db8:0::8]/`, "shop-data shop-address shop"],
+  [`data=none ${TWO} address-first=yes`, "shop-address shop-address-2 shop"],
+  [`${DISK} ${ONE} check=tcp://localhost:1884`, "shop-data shop shop-address"],
+])("with %s, the order is %s", (words, order) => {
+  const { group } = parse(build(`unit=shop ${words}`).text).resources["shop-group"];
+  expect(Object.keys(group).join(" ")).toBe(order);
+});
+
+test("several folders lie on one disk, and each unit has its own check", () => {
+  const { group } = parse(
+    build(`unit=postfix,rspamd,dovecot data=disk device=/dev/sdb directory=/var/mail,/var/spool/postfix
+      check=tcp://localhost:25?greeting=220&send=a,b&expect=5,none,http://localhost/a,b`).text,
+  ).resources["postfix-group"];
+  const members: { parameters?: Record<string, string>; meta: Record<string, string> }[] =
+    Object.values(group);
+  expect(
+    members.map(({ parameters: mount, meta }) =>
+      mount
+        ? [mount["device"], mount["directory"], mount["options"]]
+        : [meta["health-check"], meta["health-check-interval"]],
+    ),
+  ).toEqual([
+    ["/dev/sdb", "/srv/muster/postfix", undefined],
+    ["/srv/muster/postfix/var/mail", "/var/mail", "bind"],
+    ["/srv/muster/postfix/var/spool/postfix", "/var/spool/postfix", "bind"],
+    ["tcp://localhost:25?greeting=220&send=a,b&expect=5", "10s"],
+    [undefined, undefined],
+    ["http://localhost/a,b", undefined],
+  ]);
+});
+
 test("the service leaves a node that has lost the network of any of its addresses", async () => {
   const { working, state } = await clusterWith(BASE, `unit=shop ${DISK} ${TWO}`);
   const { node } = state.resources.find(({ id }) => id === "shop")!.instances[0]!;
@@ -112,6 +153,12 @@ test.each([
   ["unit=shop data=nfs directory=/a device=/dev/sdb", "SERVER:/FOLDER"],
   ["unit=shop data=disk directory=a device=/dev/sdb", "absolute path"],
   ["unit=shop data=disk directory=/a device=nas:/a", "a path in /dev"],
+  ["unit=shop data=drbd directory=/a,b", "absolute path, not 'b'"],
+  ["unit=shop data=drbd directory=/a/b,/a/", "/a/ includes /a/b"],
+  ["unit=shop,shop.service data=none", "only once"],
+  ["unit=a,b data=none check=none,none,http://localhost/", "more checks than units"],
+  ["unit=shop data=none address-first=yes", "needs an address"],
+  [`unit=shop data=none ${ONE} address-first=maybe`, "'yes' or 'no'"],
   ["unit=shop data=none directory=/a", "does not take directory"],
   [`unit=shop ${DISK} ${ONE} failover=fast`, "can run a service twice"],
   ["unit=shop.timer data=none failover=fast", "can run a service twice"],

@@ -16,8 +16,8 @@ export async function servicePage(
   words: Words,
   version: string,
 ): Promise<Response> {
-  const { text, warnings } = await fileFor(request, words);
-  await requireUnit(request, words.get("unit")!);
+  const { text, warnings, units } = await fileFor(request, words);
+  for (const unit of units) await requireUnit(request, unit);
   const command = shell`muster example service ${[...words].map((pair) => pair.join("="))}`;
   const [dryRun, sinceMs] = [version === "", request.nowMs()];
   if (!dryRun) request.log.write("info", `${request.who.user} adds a service`);
@@ -45,8 +45,10 @@ export async function servicePage(
 async function fileFor(
   request: WebRequest,
   words: Words,
-): Promise<{ text: string; warnings: string[] }> {
-  const { exampleIds, readWishes, serviceExample } = await import("../../config-file/mod.ts");
+): Promise<{ text: string; warnings: string[]; units: string[] }> {
+  const { exampleIds, listOf, readWishes, serviceExample } = await import(
+    "../../config-file/mod.ts"
+  );
   const { nodes, resources } = overviewOf(request);
   const members = nodes.filter(({ type }) => type === "member").map(({ name }) => name);
   const example = required(
@@ -57,7 +59,7 @@ async function fileFor(
   );
   const ids = resources.flatMap(({ id, parents }) => [id, ...parents]);
   const taken = exampleIds(example.text).filter((id) => ids.includes(id));
-  if (taken.length === 0) return example;
+  if (taken.length === 0) return { ...example, units: listOf(words.get("unit")) };
   const next = "Edit that service, or delete it first.";
   throw new Problem(409, "request", `The cluster already has ${taken.join(", ")}`, next);
 }

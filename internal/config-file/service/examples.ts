@@ -1,7 +1,8 @@
 /** The files of `muster example service`, and of its special cases `haproxy` and `nfs`. The page's form uses them too. */
-import { err, ok, type Result } from "../../base/mod.ts";
-import { isDatabaseType } from "../../cib/mod.ts";
+import { canonicalAddress, err, ok, parseBoolean, type Result } from "../../base/mod.ts";
+import { isDatabaseType, parseCheckTarget } from "../../cib/mod.ts";
 import {
+  afterAddresses,
   fileOf,
   type Layout,
   onAllNodes,
@@ -10,8 +11,9 @@ import {
   onOneNode,
   type Part,
 } from "./layouts.ts";
-import { address, block, FOLLOWS_NETWORK, item, LIMITS, primitive, unit } from "./parts.ts";
-import type { Address, Wishes, Words } from "./wishes.ts";
+import { address, FOLLOWS_NETWORK, primitive, unit } from "./parts.ts";
+import { DATA, mountsOf, storageMistake } from "./storage.ts";
+import { type Address, checksOf, listOf, type Wishes, type Words } from "./wishes.ts";
 
 export interface ExampleSite {
   /** Empty if they are not known. */
@@ -26,62 +28,30 @@ export interface Example {
   warnings: string[];
 }
 
-/** By the answer to `data=`: the further words that it needs, those that it takes, and what the file is. */
-const DATA: Readonly<
-  Record<string, { needs: Record<string, string>; takes: string[]; about: string }>
-> = {
-  none: { needs: {}, takes: [], about: "without data" },
-  nfs: {
-    needs: { directory: "/var/lib/shop", device: "SERVER:/export/shop" },
-    takes: [],
-    about: "whose data are on an NFS server",
-  },
-  disk: {
-    needs: { directory: "/var/lib/shop", device: "/dev/disk/by-id/NAME" },
-    takes: ["fstype"],
-    about: "whose data are on a shared disk",
-  },
-  drbd: {
-    needs: { directory: "/var/lib/shop" },
-    takes: ["device", "fstype", "drbd"],
-    about: "whose data DRBD mirrors between two nodes",
-  },
-};
-
-/** These depend on the answer to `data=`. */
-export const DATA_WORDS = ["directory", "device", "fstype", "drbd"];
-
 const NO_DEVICE =
   "This cluster has no fence device, and a watchdog may not be enough: a paused virtual machine pauses its watchdog too, and softdog cannot reset a frozen kernel. " +
   "If such a node resumes, two nodes have the disk mounted, which destroys the file system. Add a fence device; see 'muster help fencing'.";
 
-const WAITS_FOR_SERVER = block(
-  "operations",
-  "# While the NFS server is away, the monitor and the stop hang. A stop that times out gets the node fenced.",
-  item({ name: "monitor", interval: "20s", timeout: "600s" }),
-  item({ name: "start", timeout: "60s" }),
-  item({ name: "stop", timeout: "600s" }),
-);
-
 export function serviceExample(words: Words, wishes: Wishes, site: ExampleSite): Result<Example> {
   const mistake = mistakeIn(words, wishes);
   if (mistake !== null) return err(mistake);
-  const [name, data] = [words.get("unit")!, words.get("data")!];
-  // An id has fewer characters than a unit's name, and begins with a letter.
-  const stem = name
-    .replace(/\.(service|timer|socket|path|target)$/, "")
-    .replace(/[^\w.-]/g, "-")
-    .replace(/^(?![a-z_])/i, "_");
-  const id = (suffix: string): string => prefixed(wishes, stem + suffix);
-  const own = { id: id(""), lines: unit(id(""), name, wishes.check, wishes.isFast) };
+  const [names, data] = [listOf(words.get("unit")), words.get("data")!];
+  const ids = idsOf(names).map((stem) => prefixed(wishes, stem));
+  const id = (suffix: string): string => ids[0] + suffix;
+  const checks = checksOf(wishes.check, names.length);
+  const units = names.map((name, at) => ({
+    id: ids[at]!,
+    lines: unit(ids[at]!, name, checks[at], wishes.isFast, intervalOf(checks[at])),
+  }));
   const addresses = addressParts(wishes, (at) => id(at === 0 ? "-address" : `-address-${at + 1}`));
+  const group = { group: id("-group"), addresses: id("-addresses") };
+  const mounts = mountsOf(id(""), words);
   let layout: Layout;
-  if (data === "none" && runsOnAllNodes(name, wishes))
-    layout = onAllNodes({ clone: id("-clone"), tag: id("-addresses") }, own.lines, addresses);
-  else {
-    const members = data === "none" ? [own] : [mountOf(id("-data"), words), own];
-    layout = onOneNode({ group: id("-group"), addresses: id("-addresses") }, members, addresses);
-  }
+  if (isAddressFirst(words, wishes)) layout = afterAddresses(group.group, mounts, addresses, units);
+  else if (data === "none" && runsOnAllNodes(names, wishes)) {
+    const [lines] = onOneNode(group, units, []).resources;
+    layout = onAllNodes({ clone: id("-clone"), tag: id("-addresses") }, lines!, addresses);
+  } else layout = onOneNode(group, [...mounts, ...units], addresses);
   if (data === "drbd")
     layout = onDrbd(
       layout,
@@ -95,11 +65,12 @@ export function serviceExample(words: Words, wishes: Wishes, site: ExampleSite):
   ];
   const warnings = [
     ...(data === "disk" && site.agents?.some(isFenceDevice) === false ? [NO_DEVICE] : []),
-    ...(data === "none" && isDatabaseType(name)
-      ? [
+    ...names
+      .filter((name) => data === "none" && isDatabaseType(name))
+      .map(
+        (name) =>
           `${name} is a database. With data=none, each node has its own data, and clients find others after a move.`,
-        ]
-      : []),
+      ),
   ];
   return ok({
     text: fileOf(about, nodes.length > 0 ? onlyOn(layout, id("-resources"), nodes) : layout),
@@ -107,51 +78,59 @@ export function serviceExample(words: Words, wishes: Wishes, site: ExampleSite):
   });
 }
 
+/** An id has fewer characters than a unit's name, and begins with a letter. */
+function idsOf(units: string[]): string[] {
+  const idOf = (name: string): string => name.replace(/[^\w.-]/g, "-").replace(/^(?![a-z_])/i, "_");
+  const stems = units.map((name) =>
+    idOf(name.replace(/\.(service|timer|socket|path|target)$/, "")),
+  );
+  // A socket and its service have the same stem.
+  return stems.map((stem, at) => (stems.indexOf(stem) < at ? `${stem}-${at + 1}` : stem));
+}
+
+/** Mail, file and name servers write several lines of log for each connection. */
+function intervalOf(check: string | undefined): string | undefined {
+  return check === undefined || /^https?:/i.test(check) ? undefined : "10s";
+}
+
 /** What has no address, such as a timer or a queue's worker, is in a cluster in order to run only once. */
-function runsOnAllNodes(name: string, { addresses }: Wishes): boolean {
-  return addresses.length > 0 && !/\.(timer|path)$/.test(name);
+function runsOnAllNodes(units: string[], { addresses }: Wishes): boolean {
+  return addresses.length > 0 && !units.some((name) => /\.(timer|path)$/.test(name));
+}
+
+/**
+ * A check that names the floating address shows that the service listens only there, and so cannot start without it.
+ * With failover=fast, it runs on all nodes, and must be able to bind an address that its node lacks.
+ */
+function isAddressFirst(words: Words, { addresses, check, isFast }: Wishes): boolean {
+  const own = addresses.map(({ ip }) => canonicalAddress(ip));
+  const isNamed = checksOf(check, listOf(words.get("unit")).length).some((each = "") => {
+    const target = parseCheckTarget(each);
+    return target.ok && "host" in target.value && own.includes(canonicalAddress(target.value.host));
+  });
+  return parseBoolean(words.get("address-first") ?? "") ?? (isNamed && !isFast);
 }
 
 function mistakeIn(words: Words, wishes: Wishes): string | null {
-  const [name, data = "", directory = "/", device] = ["unit", "data", "directory", "device"].map(
-    (key) => words.get(key),
-  );
+  const [names, data = "", first] = [
+    listOf(words.get("unit")),
+    words.get("data"),
+    words.get("address-first"),
+  ];
   if (!Object.hasOwn(DATA, data)) return `data is 'none', 'nfs', 'disk' or 'drbd', not '${data}'`;
-  if (name === undefined || !/^[\w:.@\\-]+$/.test(name))
-    return "name the systemd unit, as in unit=shop";
-  const { needs, takes } = DATA[data]!;
-  const missing = Object.entries(needs).filter(([key]) => !words.has(key));
-  if (missing.length > 0)
-    return `data=${data} needs more words, such as ${missing.map((pair) => pair.join("=")).join(" ")}`;
-  if (wishes.isFast && !(data === "none" && runsOnAllNodes(name, wishes)))
+  if (names.length === 0 || !names.every((name) => /^[\w:.@\\-]+$/.test(name)))
+    return "name the systemd unit, as in unit=shop, or several, as in unit=postfix,dovecot";
+  if (new Set(names.map((name) => name.replace(/\.service$/, ""))).size < names.length)
+    return "name each unit only once";
+  if (checksOf(wishes.check, names.length).length > names.length)
+    return "there are more checks than units; give one for each unit, in the same order";
+  if (first !== undefined && parseBoolean(first) === null)
+    return `address-first is 'yes' or 'no', not '${first}'`;
+  if (isAddressFirst(words, wishes) && (wishes.addresses.length === 0 || wishes.isFast))
+    return "address-first=yes needs an address, and does not go with failover=fast";
+  if (wishes.isFast && !(data === "none" && runsOnAllNodes(names, wishes)))
     return "failover=fast can run a service twice, so it is only for one with an address and data=none";
-  const extra = DATA_WORDS.find((key) => words.has(key) && !(key in needs) && !takes.includes(key));
-  if (extra !== undefined) return `data=${data} does not take ${extra}=...`;
-  if (!directory.startsWith("/"))
-    return `the directory must be an absolute path, not '${directory}'`;
-  if (device === undefined) return null;
-  if (data === "nfs")
-    return /^[^/].*:\//.test(device)
-      ? null
-      : `for NFS, the device is SERVER:/FOLDER, not '${device}'`;
-  return device.startsWith("/dev/") ? null : `the device is a path in /dev, not '${device}'`;
-}
-
-function mountOf(id: string, words: Words): Part {
-  const drbd = words.get("drbd");
-  const parameters = {
-    device:
-      words.get("device") ?? (drbd === undefined ? "/dev/drbd0" : `/dev/drbd/by-res/${drbd}/0`),
-    directory: words.get("directory"),
-    fstype: words.get("data") === "nfs" ? "nfs" : (words.get("fstype") ?? "ext4"),
-    // The usual way to find what keeps a mount busy hangs when any NFS server is gone.
-    force_unmount: "safe",
-  };
-  const waits = words.get("data") === "nfs" ? WAITS_FOR_SERVER.map((line) => `  ${line}`) : [];
-  return {
-    id,
-    lines: [...primitive(id, "ocf:heartbeat:Filesystem", parameters, LIMITS), ...waits],
-  };
+  return storageMistake(words, data);
 }
 
 export function haproxyExample(_: Words, wishes: Wishes): Result<Example> {

@@ -18,6 +18,11 @@ export interface Part {
 }
 
 const EMPTY = { tags: [], location: [], colocation: [], order: [] };
+const GROUP = "# The members of a group run on one node, start in this order, and stop in reverse.";
+
+function linesOf(parts: Part[]): Lines {
+  return block("group", ...parts.map(({ lines }) => lines));
+}
 
 export function onAllNodes(
   ids: { clone: string; tag: string },
@@ -54,9 +59,8 @@ export function onOneNode(
     addresses.length > 1 ? [members, addresses] : [[...members, ...addresses], []];
   if (all.length + apart.length === 1)
     return { ...EMPTY, resources: [all[0]!.lines], tops: [all[0]!.id] };
-  const linesOf = (parts: Part[]): Lines => block("group", ...parts.map(({ lines }) => lines));
   const group = [
-    "# The members of a group run on one node, start in this order, and stop in reverse.",
+    GROUP,
     ...(addresses.length > 0
       ? ["# An address comes last and goes first, so that clients wait instead of getting errors."]
       : []),
@@ -76,6 +80,18 @@ export function onOneNode(
     colocation: [item({ resource: ids.addresses, with: ids.group })],
     order: [`- {first: ${ids.group}, then: ${ids.addresses}}`],
   };
+}
+
+/** For units that bind their floating addresses. */
+export function afterAddresses(
+  id: string,
+  mounts: Part[],
+  addresses: Part[],
+  units: Part[],
+): Layout {
+  const why = "# An address comes before the service, which could not bind it otherwise.";
+  const group = block(id, linesOf([...mounts, ...addresses, ...units]));
+  return { ...EMPTY, resources: [[GROUP, why, ...group]], tops: [id] };
 }
 
 /** Puts a service of one node on the promoted side of a mirror. */

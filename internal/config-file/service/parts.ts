@@ -52,7 +52,13 @@ export function address(id: string, parameters: Address, meta: object): Lines {
   return primitive(id, "ocf:heartbeat:IPaddr2", parameters, meta);
 }
 
-export function unit(id: string, name: string, check: string | undefined, isFast: boolean): Lines {
+export function unit(
+  id: string,
+  name: string,
+  check: string | undefined,
+  isFast: boolean,
+  interval?: string,
+): Lines {
   const isTimer = /\.(timer|path)$/.test(name);
   // MariaDB's unit allows 900 s, for a recovery after a crash and for flushing a large cache.
   // A failure must not expire while the recovery from it is still under way.
@@ -60,8 +66,9 @@ export function unit(id: string, name: string, check: string | undefined, isFast
     ? ["960s", { "failure-timeout": "20min" }]
     : ["100s"];
   const health = [
-    "# Each node asks its own instance once a second. Without a check, one that hangs or answers with errors goes unnoticed.",
+    `# Each node asks its own instance ${interval ? `every ${interval}` : "once a second"}. Without a check, one that hangs or answers with errors goes unnoticed.`,
     check === undefined ? "# health-check: http://localhost/" : `health-check: ${flow(check)}`,
+    ...(interval ? [`health-check-interval: ${interval}`] : []),
     "# It is restarted after a minute without any answer. To change that, set health-check-restart to a time or to never.",
   ];
   return block(

@@ -37,11 +37,24 @@ export function readWishes(words: Words): Result<Wishes> {
   );
   if (prefix !== undefined && !/^[a-z_][\w.-]*$/i.test(prefix))
     return err("a prefix begins with a letter, and has only letters, digits, '-', '_' and '.'");
-  const target = check === undefined ? null : parseCheckTarget(check);
-  if (target?.ok === false) return err(`the check ${target.error}`);
+  for (const each of checksOf(check, listOf(words.get("unit")).length)) {
+    const target = each === undefined ? null : parseCheckTarget(each);
+    if (target?.ok === false) return err(`the check ${target.error}`);
+  }
   if (failover !== "safe" && failover !== "fast")
     return err(`failover is 'safe' or 'fast', not '${failover}'`);
   return ok({ addresses, prefix, check, isFast: failover === "fast" });
+}
+
+export function listOf(text: string | undefined): string[] {
+  return (text?.split(",") ?? []).map((each) => each.trim()).filter(Boolean);
+}
+
+/** The check of each unit in turn; `none` leaves one out. A URL may have commas of its own. */
+export function checksOf(check: string | undefined, units: number): (string | undefined)[] {
+  if (check === undefined || units < 2) return [check];
+  const checks = check.split(/\s*,\s*(?=\w+:\/\/|\/|none\s*(?:,|$))/);
+  return checks.map((each) => (each === "none" ? undefined : each));
 }
 
 function parseAddress(text: string): Address | null {

@@ -5,7 +5,7 @@ const SERVICE: Field[] = [
   {
     name: "unit",
     label: "systemd unit",
-    help: "A service, a container's unit or a timer. It must be installed and disabled on every node.",
+    help: "A service, a container's unit or a timer, installed and disabled on every node. Separate several with commas; they start in this order.",
     required: true,
   },
   {
@@ -17,7 +17,7 @@ const SERVICE: Field[] = [
   {
     name: "check",
     label: "Health check",
-    help: "Without one, a service that hangs goes unnoticed.",
+    help: "Without one, a service that hangs goes unnoticed. For several units, give a list in their order.",
     placeholder: "http://localhost/",
   },
 ];
@@ -35,7 +35,12 @@ const DATA: Field[] = [
     ],
     required: true,
   },
-  { name: "directory", label: "Folder of the data", placeholder: "/var/lib/shop" },
+  {
+    name: "directory",
+    label: "Folder of the data",
+    help: "Separate several with commas.",
+    placeholder: "/var/lib/shop",
+  },
   {
     name: "device",
     label: "What is mounted there",
@@ -44,6 +49,12 @@ const DATA: Field[] = [
 ];
 
 const MORE: Field[] = [
+  {
+    name: "address-first",
+    label: "Start the address first",
+    help: "For a service that binds its floating address. By default, it does if the check names that address.",
+    choices: [{ value: "" }, { value: "yes" }, { value: "no" }],
+  },
   { name: "fstype", label: { name: "fstype" }, placeholder: "ext4" },
   { name: "drbd", label: "DRBD resource", placeholder: "r0" },
   { name: "nodes", label: "Only on these nodes", help: "Separate several with commas." },
