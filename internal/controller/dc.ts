@@ -490,7 +490,7 @@ export class DesignatedController {
       // They were decided while the node was well.
       this.#transitions.abort(`${action.node} is to be fenced`, transition);
     }
-    this.#unannounced.noteBegun(action);
+    this.#unannounced.noteBegun(action, transition.graph);
     this.#forewarnings.noteBegun(action);
     // Once they are free, resources may belong elsewhere.
     if (endsLock(action) || endsRemote(action) || movesRemote(action)) this.#wanted = true;

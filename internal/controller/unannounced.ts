@@ -1,4 +1,4 @@
-import { withoutInstance } from "../base/mod.ts";
+import { isTrue, withoutInstance } from "../base/mod.ts";
 import { historiesOf, NOTICE_MARKS, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { type Graph, type GraphAction, noticeOf } from "./graph.ts";
@@ -26,8 +26,7 @@ export class Unannounced {
 
   /** To be called before the node's history is erased or replaced. The scheduler passes over what still runs then. */
   remember(node: string, cib: Element): void {
-    for (const notice of statesOf(cib, node).flatMap(noticesAtEnd))
-      this.#owed.set(JSON.stringify(notice), notice);
+    for (const notice of statesOf(cib, node).flatMap(noticesAtEnd)) this.#owe(notice);
   }
 
   /** Forgets those for which the scheduler has planned no notification, such as all that are no clones. */
@@ -35,12 +34,27 @@ export class Unannounced {
     if (this.#owed.size === 0) return;
     const notices = [...actions.values()].filter(({ operation }) => operation === "notify");
     for (const [key, owed] of this.#owed)
-      if (!notices.some((action) => tells(action, owed))) this.#owed.delete(key);
+      if (!notices.some((action) => names(action, owed))) this.#owed.delete(key);
   }
 
-  /** No abort stops the notifications that follow an operation, so the first of them stands for all. */
-  noteBegun(action: GraphAction): void {
-    for (const [key, owed] of this.#owed) if (tells(action, owed)) this.#owed.delete(key);
+  /**
+   * The notifications that follow a clone's stops wait for all of them, which an abort can prevent. Once they
+   * begin, nothing stops them, so the first stands for all.
+   */
+  noteBegun(action: GraphAction, { actions }: Graph): void {
+    const { operation: task, node, resource, parameters } = action;
+    // These come after the notifications, so no instance was left to be told. Later, the news would do harm.
+    const isTooLate = (owed: OwedNotice): boolean =>
+      (task === "start" || task === "promote") && isOfSameClone(action, owed);
+    for (const [key, owed] of this.#owed)
+      if (tells(action, owed) || isTooLate(owed)) this.#owed.delete(key);
+    if ((task !== "stop" && task !== "demote") || !isTrue(parameters["CRM_meta_notify"])) return;
+    const notice = { task, node: node ?? "", resource: resource?.id ?? "" } as const;
+    if (actions.values().some((each) => tells(each, notice))) this.#owe(notice);
+  }
+
+  #owe(notice: OwedNotice): void {
+    this.#owed.set(`${notice.task} ${notice.node} ${notice.resource}`, notice);
   }
 
   forget(): void {
@@ -67,11 +81,18 @@ function noticesAtEnd(state: Element): OwedNotice[] {
     });
 }
 
-function tells(action: GraphAction, { task, node, resource }: OwedNotice): boolean {
+function tells(action: GraphAction, owed: OwedNotice): boolean {
+  return noticeOf(action, "type") === "post" && names(action, owed);
+}
+
+function names(action: GraphAction, owed: OwedNotice): boolean {
   return (
-    noticeOf(action, "type") === "post" &&
-    noticeOf(action, "operation") === task &&
-    withoutInstance(action.resource?.id ?? "") === withoutInstance(resource) &&
-    noticeOf(action, `${task}_uname`).split(" ").includes(node)
+    noticeOf(action, "operation") === owed.task &&
+    isOfSameClone(action, owed) &&
+    noticeOf(action, `${owed.task}_uname`).split(" ").includes(owed.node)
   );
+}
+
+function isOfSameClone({ resource }: GraphAction, owed: OwedNotice): boolean {
+  return withoutInstance(resource?.id ?? "") === withoutInstance(owed.resource);
 }
