@@ -6,31 +6,18 @@
  */
 import { join } from "node:path";
 import { type Cluster, choose, ensure, runChecks } from "./checks.ts";
-import { LAB, lab, seenTwice } from "./machines.ts";
+import { lab, seenTwice } from "./machines.ts";
 import { ensureNoDataStayBehind } from "./own-application/finding.ts";
 import { type Tally, whileWriting } from "./real-services/client.ts";
 import { FAULTS, type Fault, gather, whole } from "./real-services/faults.ts";
-import { installServices, SERVICES } from "./real-services/recipes.ts";
+import { installServices, rootOf, SERVICES } from "./real-services/recipes.ts";
 import { kept, printTable, resultOf } from "./results.ts";
 
 const TOPIC = "real-services";
-const PACKAGES =
-  "resource-agents fence-agents-common haproxy iproute2 iptables curl python3 postgresql redis-server " +
-  "mariadb-server rabbitmq-server e2fsprogs python3-psycopg2 python3-pymysql python3-pika python3-redis";
-const ORIGINALS = "pacemaker pacemaker-cli-utils pacemaker-resource-agents corosync pcs";
 const TIMES = Number(process.env["TIMES"] ?? 1);
 ensure(Number.isInteger(TIMES) && TIMES > 0, "TIMES must be a whole number of at least 1");
 
 const services = choose(SERVICES, process.env["SERVICES"]?.split(" ") ?? []);
-
-/** Built at the first run, which takes minutes. */
-function root(stack: string): string {
-  const name = `services-${stack}`;
-  const packages = stack === "reference" ? `${PACKAGES} ${ORIGINALS}` : PACKAGES;
-  const command = [LAB, "rootfs", name, packages];
-  ensure(Bun.spawnSync(command, { stderr: "inherit" }).success, `${name} could not be built`);
-  return name;
-}
 
 async function prepare({ stack, nodes }: Cluster): Promise<void> {
   lab("reboots", "off");
@@ -42,7 +29,7 @@ async function prepare({ stack, nodes }: Cluster): Promise<void> {
 async function sufferOnce(fault: Fault, { stack, nodes, fenced }: Cluster): Promise<Tally[]> {
   const fencedBefore = fenced().length;
   const scene = await gather(nodes, services);
-  const tallies = await whileWriting(root(stack), services, async () => {
+  const tallies = await whileWriting(rootOf(stack), services, async () => {
     await fault.run(scene);
     await whole(scene);
   });
@@ -97,5 +84,5 @@ if (process.argv[2] === "--table") {
   const checks = FAULTS.map((fault) =>
     kept(TOPIC, { name: fault.name, run: (cluster) => suffer(fault, cluster) }),
   );
-  await runChecks({ nodes: 3, root, prepare }, checks);
+  await runChecks({ nodes: 3, root: rootOf, prepare }, checks);
 }

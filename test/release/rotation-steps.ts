@@ -78,7 +78,7 @@ const OF_CLUSTERS: Step[] = [
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
   inLab("check", "check local mistakes failures pair guides size others"),
   ...["sbd", "quorum-device", "sites", "moments", "commands", "edges", "signals"].map(ours),
-  ...["rights", "pcsd", "outages", "ring-changes", "real-services"].map(ours),
+  ...["rights", "pcsd", "outages", "ring-changes", "real-services", "stock-databases"].map(ours),
   given(`MUSTER_DEB=${PACKAGE}`, inLab("sbd-takeover", "sbd reference our-disk take-over")),
   inLab("quorum-device-takeover", "quorum-device reference take-over"),
   inLab("check-of-originals", "check reference pacemaker"),

@@ -1,5 +1,6 @@
 /** Each service as its guide sets it up, behind an address of its own called NAME-ip. */
-import { must, on, peek } from "../machines.ts";
+import { ensure } from "../checks.ts";
+import { install, LAB, must, on, peek } from "../machines.ts";
 import { holderOf } from "../services.ts";
 import { shareDisk } from "../shared-disk.ts";
 
@@ -19,6 +20,20 @@ export interface Service {
   tend?: (nodes: string[]) => boolean;
   /** Keeps it from going back when a move is cleared. */
   forgetPreferredNode?: (nodes: string[]) => void;
+}
+
+const PACKAGES =
+  "resource-agents fence-agents-common haproxy iproute2 iptables curl python3 postgresql redis-server " +
+  "mariadb-server rabbitmq-server e2fsprogs python3-psycopg2 python3-pymysql python3-pika python3-redis";
+const ORIGINALS = "pacemaker pacemaker-cli-utils pacemaker-resource-agents corosync pcs";
+
+/** Built at the first run, which takes minutes. */
+export function rootOf(stack: string): string {
+  const name = `services-${stack}`;
+  const packages = stack === "reference" ? `${PACKAGES} ${ORIGINALS}` : PACKAGES;
+  const command = [LAB, "rootfs", name, packages];
+  ensure(Bun.spawnSync(command, { stderr: "inherit" }).success, `${name} could not be built`);
+  return name;
 }
 
 const PATIENT = "op start timeout=180s op stop timeout=180s";
@@ -157,6 +172,42 @@ export const SERVICES: Service[] = [
     ],
   },
 ];
+
+/** In place of the MariaDB on a shared disk. */
+export const REPLICATED_MARIADB: Service = {
+  name: "mariadb",
+  address: "10.77.0.102",
+  pid: "cat /run/mysqld/mysqld.pid",
+  ...promotable(
+    "mariadb",
+    "ocf:heartbeat:mysql binary=/usr/sbin/mariadbd config=/etc/mysql/my.cnf pid=/run/mysqld/mysqld.pid " +
+      "socket=/run/mysqld/mysqld.sock replication_user=repl replication_passwd=lab",
+  ),
+  prepare(nodes) {
+    const users = [
+      "set sql_log_bin=0;",
+      ...["'%'", "localhost"].map(
+        (host) => `grant all on *.* to repl@${host} identified by 'lab';`,
+      ),
+      "create user if not exists root@'%';",
+      "grant create, insert, select on mysql.* to root@'%';",
+    ];
+    install(nodes, "/etc/mysql/users.sql", `${users.join("\n")}\n`);
+    for (const node of nodes)
+      must(
+        node,
+        `cd /etc/mysql/mariadb.conf.d; sed -i /skip-grant/d 99-lab.cnf
+        printf '%s\\n' server_id=${node.slice(4)} log_bin=binlog init_file=/etc/mysql/users.sql >>99-lab.cnf`,
+      );
+  },
+  tend: (nodes) =>
+    nodes.filter((node) =>
+      /Slave_IO_Running: Yes\s+Slave_SQL_Running: Yes/.test(
+        on(node, "mariadb -e 'show slave status\\G'").out,
+      ),
+    ).length ===
+    nodes.length - 1,
+};
 
 export async function installServices(services: Service[], nodes: string[]): Promise<void> {
   const pcs = (line: string): string => must("node1", `pcs -f /root/new.xml ${line}`);
