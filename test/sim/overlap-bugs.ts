@@ -85,6 +85,20 @@ export const OVERLAP_BUGS: readonly Bug[] = [
     ...BY_SEEDS,
   },
   {
+    name: "waiter-is-not-withheld",
+    file: "controller/withhold.ts",
+    from: "?? []) withheld.add(synapse);",
+    to: "?? []) void synapse;",
+    test: ["unit/controller/withhold", "withheld too"],
+  },
+  {
+    name: "set-is-withheld-in-part",
+    file: "controller/withhold.ts",
+    from: "withheld.add(sibling);",
+    to: "void sibling;",
+    test: ["unit/controller/withhold", "withheld whole"],
+  },
+  {
     name: "fencing-passes-a-migration",
     file: "controller/withhold.ts",
     from: "? busy.operatingNodes",

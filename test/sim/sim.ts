@@ -171,13 +171,16 @@ let worstMs = 0;
 const failed: number[] = [];
 let seeds = 0;
 let toldAtS = 0;
+const excuses = new Map<string, number>();
+/** The simulated hours of clusters with three nodes or more. */
+let largerHours = 0;
 
 function summary(): string {
   const seconds = secondsPassed();
   const which = failed.length > 0 ? ` (${failed.join(" ")})` : "";
   return (
     `${seeds} seeds from ${first}: ${failed.length} failed${which}; ` +
-    `${hours.toFixed(2)} simulated hours, ${((hours * 60) / seconds).toFixed(1)} per real minute; ` +
+    `${hours.toFixed(2)} simulated hours (${largerHours.toFixed(2)} with three nodes or more), ${((hours * 60) / seconds).toFixed(1)} per real minute; ` +
     `${faults} faults; ${events} events, ${Math.round(events / seconds)} per second; ` +
     `longest way to rest ${(worstMs / 1000).toFixed(0)} s`
   );
@@ -193,6 +196,13 @@ while (seeds < limit && hours < hourLimit) {
   const result = scripted ?? (values.clients ? simulateClients : simulateEquipment)(options);
   seeds += 1;
   hours += result.simulatedMs / 3_600_000;
+  if (result.nodes > 2) largerHours += result.simulatedMs / 3_600_000;
+  const limits = result.knownLimits.map((text): [string, number] => [
+    `known limit ${text.split(",")[0]}`,
+    1,
+  ]);
+  for (const [reason, count] of [...result.excuses, ...limits])
+    excuses.set(reason, (excuses.get(reason) ?? 0) + count);
   events += result.events;
   faults += result.faults;
   worstMs = Math.max(worstMs, result.settledMs);
@@ -211,5 +221,8 @@ while (seeds < limit && hours < hourLimit) {
   toldAtS = secondsPassed();
   console.log(`so far ${summary()}`);
 }
+if (excuses.size > 0) console.log("What the checkers have excused:");
+for (const reason of [...excuses.keys()].sort())
+  console.log(`${String(excuses.get(reason)).padStart(8)}  ${reason}`);
 console.log(summary());
 process.exit(failed.length === 0 ? 0 : FOUND);

@@ -3,6 +3,7 @@ import { cibVersion } from "../../internal/cib/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import type { Administrator } from "./administrator.ts";
+import { PeerViews } from "./agents/peer-views.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import { SINGLE } from "./configuration.ts";
 import { FAIL_COUNT, FailCounts } from "./fail-counts.ts";
@@ -12,15 +13,14 @@ import { HistoryWatch } from "./history-watch.ts";
 import { Limits } from "./limits.ts";
 import { watchLosses } from "./loss-watch.ts";
 import type { Machine } from "./machine.ts";
-import { watchNotices } from "./notice-watch.ts";
 import { OperationWatch } from "./operation-watch.ts";
-import { OverlapWatch } from "./overlap-watch.ts";
+import { OverlapWatch, tiedTo } from "./overlap-watch.ts";
 import { FORGETTING_MS, watchParameters } from "./parameter-watch.ts";
+import { ProgressWatch } from "./progress-watch.ts";
 import { VoteWatch } from "./qdevice/vote-watch.ts";
 import { QuorumWatch } from "./quorum-watch.ts";
 import { sameText } from "./same-text.ts";
 import { ResetWatch, watchFencings } from "./watchdogs/reset-watch.ts";
-import { watchService } from "./watchdogs/service-watch.ts";
 import { type Deed, effectOf, TIMED_OUT } from "./world.ts";
 import { timeZone } from "./zones.ts";
 
@@ -73,13 +73,13 @@ export class Checkers {
     this.#fencing = new FencingWatch(cluster, fail);
     this.#operations = new OperationWatch(cluster, fail);
     new OverlapWatch(cluster, fail).watch();
-    watchNotices(cluster, fail);
+    new PeerViews(cluster, fail).watch();
+    new ProgressWatch(cluster, fail).watch();
     watchLosses(cluster, fail);
     watchParameters(cluster, fail);
     if (cluster.isOfInit) {
       new ResetWatch(cluster, fail).watch();
       watchFencings(cluster, fail);
-      watchService(cluster, fail);
     }
     cluster.onCleanup = (resource, node) => this.#failCounts.cleared(resource, node);
     cluster.world.listeners.push((deed) => this.#deed(deed));
@@ -154,10 +154,12 @@ export class Checkers {
     const hands = configuration?.descendants("nvpair") ?? [];
     const off = (option: string, value: string): boolean =>
       hands.some((pair) => pair.get("name") === option && pair.get("value") === value);
-    if (off("maintenance-mode", "true") || off("is-managed", "false")) return;
-    if (off("maintenance", "true") || off("maintenance", "on")) return;
     const running = world.activeOn(name).filter((resource) => !world.deceived.has(resource));
     if (running.length === 0) return;
+    const inMaintenance =
+      off("maintenance-mode", "true") || off("maintenance", "true") || off("maintenance", "on");
+    if (inMaintenance || off("is-managed", "false"))
+      return void this.#cluster.excuse("services left running: something is unmanaged");
     const text = `${name} leaves with ${running.join(", ")} running`;
     if (configuration?.first("resources")?.elements().length !== 0) return this.fail(text);
     this.#cluster.knownLimits.push(`L9, the configuration was erased: ${text}`);
@@ -199,8 +201,11 @@ export class Checkers {
    */
   #excused(resource: string, holder: string, starter: string): boolean {
     const { deceived, undead } = this.#cluster.world;
-    if (deceived.has(resource) || undead.has(holder)) return true;
-    return undead.has(starter) && this.#sideOf(starter) !== this.#sideOf(holder);
+    if (deceived.has(resource))
+      return this.#cluster.excuse("a second copy: its stop was a lie, or it was abandoned");
+    const isMisled =
+      undead.has(holder) || (undead.has(starter) && this.#sideOf(starter) !== this.#sideOf(holder));
+    return isMisled && this.#cluster.excuse("a second copy: a living node was said to be off");
   }
 
   #sideOf(name: string): number {
@@ -317,13 +322,17 @@ export function unnoticed(cluster: SimulatedCluster): string[] {
   const failed = cib
     .descendants("nvpair")
     .map((pair) => FAIL_COUNT.exec(pair.get("name") ?? "")?.[1]);
-  // A service that depends on one that failed may have to wait for it.
-  if (failed.some((resource) => resource !== undefined)) return [];
-  const disabled = cib.descendants("nvpair").some((pair) => pair.get("name") === "target-role");
-  if (disabled) return [];
+  const disabled = cib
+    .descendants("nvpair")
+    .flatMap((pair) => (pair.get("name") === "target-role" ? pair.parent!.parent!.id : []));
+  const isHeldUp = (resource: string): boolean =>
+    !tiedTo(resource, cib.first("configuration")!).isDisjointFrom(
+      new Set([...failed, ...disabled]),
+    ) &&
+    cluster.excuse("a stopped service: it, or one that it is tied to, has failed or is disabled");
   const monitored = SINGLE.filter((resource) => resource !== "d3");
   return monitored
-    .filter((resource) => cluster.world.where(resource).length === 0)
+    .filter((resource) => cluster.world.where(resource).length === 0 && !isHeldUp(resource))
     .map((resource) => `${resource} runs nowhere, and nobody has noticed`);
 }
 

@@ -86,6 +86,8 @@ export class SimulatedCluster {
   readonly onFenced: ((target: string, by: string, action: string) => void)[] = [];
   /** What went wrong for a cause that the manual lists among the known limits. */
   readonly knownLimits: string[] = [];
+  /** How often the checkers have let something pass, by their reason. */
+  readonly excuses = new Map<string, number>();
   /** Told of each line of the log. */
   readonly onNote: ((who: string, text: string) => void)[] = [];
   /** Told of each event that an engine records. */
@@ -265,6 +267,12 @@ export class SimulatedCluster {
   wrong(text: string): void {
     this.world.violations.push(`${(this.elapsedMs / 1000).toFixed(3)} ${text}`);
     this.note("-", "WRONG", text);
+  }
+
+  /** A checker lets something pass that it would otherwise report. */
+  excuse(reason: string): true {
+    this.excuses.set(reason, (this.excuses.get(reason) ?? 0) + 1);
+    return true;
   }
 
   /** A machine's own watchdog resets it. */

@@ -1,4 +1,5 @@
 import { ADMINISTRATION } from "./administration.ts";
+import { WRITER_COMMANDS } from "./agents/attribute-writers.ts";
 import { FENCE_MS, type FencingMode } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 import { malformedRequest } from "./malformed.ts";
@@ -239,6 +240,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   ...POWER_COMMANDS,
   ...WATCHDOG_COMMANDS,
   ...SERVICE_COMMANDS,
+  ...WRITER_COMMANDS,
 };
 
 export const COMMAND_NAMES: ReadonlySet<string> = new Set(Object.keys(COMMANDS));

@@ -1,5 +1,5 @@
 import type { SeededRandom } from "./random.ts";
-import { initProperties, type Watchdogs } from "./watchdogs/init.ts";
+import { INIT_RESOURCE_DEFAULTS, initProperties, type Watchdogs } from "./watchdogs/init.ts";
 import { NIGHT } from "./zones.ts";
 
 export const monitor = (id: string, interval = "5s", role = ""): string =>
@@ -36,6 +36,9 @@ export const BLOCKING = "b";
 /** The service of a cluster that `muster init` has built. It depends on nothing that can fail. */
 export const APP = "app";
 
+/** Another one, whose operations may take minutes. */
+export const SLOW = "slow";
+
 /** Services `w1`, `w2` … that all want one node: what goes into `<configuration>`. */
 export function crowd(count: number, node: string): string {
   const services = Array.from({ length: count }, (_, index) => primitive(`w${index + 1}`, ""));
@@ -55,9 +58,10 @@ const NIGHT_RULE =
   "</rule></rsc_location>";
 const BLOCK = `<op id="${BLOCKING}-stop" name="stop" interval="0s" on-fail="block"/>`;
 
-const APP_TIMEOUTS = ["start", "stop"]
-  .map((name) => `<op id="${APP}-${name}" name="${name}" interval="0s" timeout="60s"/>`)
-  .join("");
+const timeouts = (id: string, timeout: string): string =>
+  ["start", "stop"]
+    .map((name) => `<op id="${id}-${name}" name="${name}" interval="0s" timeout="${timeout}"/>`)
+    .join("");
 const STICKY = { "resource-stickiness": "100" };
 
 const LIMITS = { "move-after-failures": "3", "failure-timeout": "10min" };
@@ -84,6 +88,8 @@ const WEAK_TIES = [
 export interface Configuration {
   resources: string;
   constraints: string;
+  /** `<rsc_defaults>`, or nothing. */
+  defaults: string;
   /** Cluster options. */
   options: Record<string, string>;
 }
@@ -124,7 +130,9 @@ export function randomConfiguration(
   const first =
     init === undefined
       ? fenceDevices(nodes, disks === undefined ? "fence_sim" : "fence_sbd")
-      : primitive(APP, monitor(APP, "10s") + APP_TIMEOUTS, meta(APP, STICKY)) + SITE;
+      : primitive(APP, monitor(APP, "10s") + timeouts(APP, "60s"), meta(APP, STICKY)) +
+        primitive(SLOW, monitor(SLOW) + timeouts(SLOW, "5min")) +
+        SITE;
   const patient: Record<string, string> = sometimes()
     ? { "migration-threshold": "2", "failure-timeout": "60s" }
     : {};
@@ -166,9 +174,9 @@ export function randomConfiguration(
   if (init !== undefined && sometimes()) rules.push('<rsc_order id="o3" first="u1" then="d3"/>');
   if (init !== undefined && nodes.length > 2 && sometimes()) rules.push(votingNode(random, nodes));
   if (independent === true) {
-    options["independent-recovery"] = "true";
+    if (init === undefined) options["independent-recovery"] = "true";
     rules.push(...WEAK_TIES.filter(sometimes));
-  }
+  } else delete options["independent-recovery"];
   return {
     resources:
       `<resources>${first}${primitive("d1", monitor("d1"), meta("d1", stickiness))}` +
@@ -177,6 +185,10 @@ export function randomConfiguration(
       `</group><clone id="c-clone">${primitive("c", monitor("c", "10s"))}</clone>${promotable}` +
       `${primitive(NIGHTLY, "")}${primitive(BLOCKING, BLOCK)}${UNITS.map(unit).join("")}</resources>`,
     constraints: `<constraints>${rules.join("")}</constraints>`,
+    defaults:
+      init === undefined
+        ? ""
+        : `<rsc_defaults>${meta("defaults", INIT_RESOURCE_DEFAULTS)}</rsc_defaults>`,
     options,
   };
 }

@@ -279,9 +279,10 @@ export class Engine {
     this.#context.scheduled(this.#machine, cib);
     const graph = this.#graphOf(cib);
     const error = graph === null ? "the scheduler failed" : null;
-    this.#context.queue.after(this.#machine.schedulerMs() + this.#machine.schedulerLagMs, () =>
-      this.step({ type: "scheduled", run, graph, error }),
-    );
+    const { queue } = this.#context;
+    const takesMs = this.#machine.schedulerMs() + this.#machine.schedulerLagMs;
+    if (this.#machine.schedulerLagMs > 0) this.#machine.scheduledUntilMs = queue.nowMs + takesMs;
+    queue.after(takesMs, () => this.step({ type: "scheduled", run, graph, error }));
   }
 
   #planLook({ round, cib, node }: Extract<NodeEffect, { type: "plan-look" }>): void {

@@ -13,7 +13,7 @@ const STALE_MS = 2_000;
 
 /** What is known of one node. */
 interface Known {
-  /** How often its power was lost and its engine left in order: with either, its counts go. */
+  /** How often its power was lost, its engine left in order, and it lived on in place of a reset: with each, its counts go. */
   life: string;
   pid: number | null;
   /** Since when the engine has been in step with the same peers and DC; null while it is not. */
@@ -57,7 +57,7 @@ export class FailCounts {
   #observe(machine: Machine): void {
     const { ring, elapsedMs } = this.#cluster;
     const known = this.#of(machine);
-    const life = `${machine.lives}/${machine.departures}`;
+    const life = `${machine.lives}/${machine.departures}/${machine.outlivedResets}`;
     if (life !== known.life) {
       known.life = life;
       this.#forget(known);
@@ -114,7 +114,10 @@ export class FailCounts {
     let low = false;
     for (const [name, least] of known.floor) {
       const value = counts.get(name) ?? 0;
-      if (value >= least || this.#mayClear(node, FAIL_COUNT.exec(name)![1]!, cib)) {
+      const isCleared = (): boolean =>
+        this.#mayClear(node, FAIL_COUNT.exec(name)![1]!, cib) &&
+        this.#cluster.excuse("a lower fail count: a cleanup, a timeout or a changed resource");
+      if (value >= least || isCleared()) {
         if (value === 0) known.floor.delete(name);
         else known.floor.set(name, value);
         continue;

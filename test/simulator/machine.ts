@@ -110,6 +110,8 @@ export class Machine {
   lives = 0;
   /** How often its engine ended by itself. */
   departures = 0;
+  /** How often it has been without quorum for so long that it may count as fenced. */
+  outlivedResets = 0;
   /** How far its wall clock is ahead, in milliseconds. */
   clockOffsetMs = 0;
   /** How long its timers take, compared with true time. */
@@ -118,6 +120,8 @@ export class Machine {
   schedulerMs = (): number => SCHEDULE_MS;
   /** How much longer than usual its scheduler takes. */
   schedulerLagMs = 0;
+  /** When the last run of its scheduler with such a lag ends. */
+  scheduledUntilMs = 0;
   /** When it, or its engine, last stood still. */
   resumedMs = 0;
   /** Nothing on it runs, until it is resumed: what its agents had to do then. */

@@ -85,7 +85,8 @@ export class OperationWatch {
     const members = this.#began.get(`${deed.node}/${deed.resource}`) ?? null;
     const dueMs = deed.atMs + leftMs;
     const collect = (): void => {
-      if (members === null || members !== steadyMembers(this.#cluster)) debts.delete(deed);
+      if ((members === null || members !== steadyMembers(cluster)) && debts.delete(deed))
+        cluster.excuse("a failure not recorded or not notified: the members have changed");
       if (!debts.has(deed)) return;
       if (cluster.queue.nowMs < dueMs && !cluster.settled())
         cluster.queue.after(RECORD_MS, collect);

@@ -96,9 +96,10 @@ function family(id: string, configuration: Element): string[] {
   return top === undefined ? [id] : [top.id, ...top.descendants("primitive").map(({ id }) => id)];
 }
 
-function tiedTo(resource: string, configuration: Element): Set<string> {
+/** What constraints connect with the resource, with or without the optional orders. */
+export function tiedTo(resource: string, configuration: Element, loosely = false): Set<string> {
   const pairs = (configuration.first("constraints")?.elements() ?? [])
-    .filter((each) => each.name !== "rsc_location" && each.get("kind") !== "Optional")
+    .filter((each) => each.name !== "rsc_location" && (loosely || each.get("kind") !== "Optional"))
     .map((each) => ["rsc", "with-rsc", "first", "then"].flatMap((side) => each.get(side) ?? []))
     .filter((pair) => pair.every((id) => configuration.byId(id) !== null));
   const tied = new Set([resource]);

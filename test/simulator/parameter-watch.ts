@@ -19,7 +19,8 @@ export function watchParameters(cluster: SimulatedCluster, fail: (text: string) 
     if (effectOf(action) === "start" && rc === 0)
       started.set(key, { address, atMs, pid: engine.pid });
     if (action !== "stop" || start?.pid !== engine.pid || start.address === address) return;
-    if (start.atMs - forgotMs < FORGETTING_MS) return;
+    if (start.atMs - forgotMs < FORGETTING_MS)
+      return void cluster.excuse("a stop with other parameters: the history was erased");
     fail(`${resource} on ${node} was started with ${start.address} and stopped with ${address}`);
   });
 }

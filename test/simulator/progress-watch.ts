@@ -3,7 +3,7 @@ import { localDate, propertiesAt } from "../../internal/cib/mod.ts";
 import { leaseMs } from "../../internal/sbd/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
-import type { SimulatedCluster } from "./cluster.ts";
+import { FENCE_MS, type SimulatedCluster } from "./cluster.ts";
 import { APP } from "./configuration.ts";
 import type { Machine } from "./machine.ts";
 import { tiedTo } from "./overlap-watch.ts";
@@ -16,6 +16,8 @@ const LOOK_MS = 1_000;
 const ASK_MS = 10_000;
 /** A notification is work only this often in one wait. After that, the cluster is going round in a circle. */
 const REPEATS = 3;
+/** After many failed fencings, the DC pauses for so long. */
+const FENCING_RETRY_MS = 20_000;
 /** A node runs so many operations at once. */
 const NODE_LIMIT = 4;
 /** With one of these, the administrator has asked that something is not started. */
@@ -50,6 +52,8 @@ export class ProgressWatch {
   /** Those that have ended since the last look. */
   #ended: Deed[] = [];
   #circumstances = "";
+  /** When the fence devices last failed or were slow, or were still busy with an order from that time. */
+  #fencingBrokeMs = -Infinity;
   #asked: { cib: Element | null; atMs: number } = { cib: null, atMs: 0 };
 
   constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
@@ -87,6 +91,9 @@ export class ProgressWatch {
     const dc = machines.find(
       ({ name, node, engine }) => node?.dcName === name && engine!.quorum?.quorate,
     );
+    const { fencing, fencingMs, devices } = this.#cluster;
+    const goesOn = devices.underWay.size > 0 && queue.nowMs - this.#fencingBrokeMs <= LOOK_MS;
+    if (fencing !== "works" || fencingMs > FENCE_MS || goesOn) this.#fencingBrokeMs = queue.nowMs;
     const engines = machines.map(({ engine }) => engine?.pid);
     const circumstances = `${ring.changes} ${engines} ${dc?.name} ${dc?.node?.cib.get("epoch")}`;
     if (circumstances !== this.#circumstances) this.#waits.clear();
@@ -101,7 +108,7 @@ export class ProgressWatch {
     const { cib } = dc.node!;
     const isKnown = cib === this.#asked.cib && this.#waits.size === 0;
     this.#asked = { cib, atMs: cluster.queue.nowMs };
-    const due = isKnown ? [] : plannedIn(cluster, dc);
+    const due = (isKnown ? [] : plannedIn(cluster, dc)).filter((what) => isMissing(cluster, what));
     // This one depends on nothing, so it also shows a scheduler that plans too little.
     if (cluster.world.where(APP).length === 0 && cluster.machines.some(couldStartApp))
       due.push(`start ${APP}`);
@@ -130,16 +137,12 @@ export class ProgressWatch {
 
   /** What keeps the whole cluster from deciding. */
   #trouble(dc: Machine): string | null {
-    const { fencing, machines, ring, world, devices } = this.#cluster;
+    const { machines, queue, ring, world } = this.#cluster;
     if (ring.rough || ring.forming) return "the ring does not work";
     if (machines.some(({ engine }) => engine?.paused)) return "an engine stands still";
-    if (dc.schedulerLagMs > 0 || this.#cluster.queue.nowMs < dc.scheduledUntilMs)
-      return "the scheduler is slow";
-    if (
-      !this.#cluster.isOfInit &&
-      fencing !== "works" &&
-      (devices.underWay.size > 0 || isFencingDue(dc))
-    )
+    if (dc.schedulerLagMs > 0 || queue.nowMs < dc.scheduledUntilMs) return "the scheduler is slow";
+    const isBroken = queue.nowMs - this.#fencingBrokeMs <= FENCING_RETRY_MS;
+    if (isBroken && !this.#cluster.isOfInit && isFencingDue(dc))
       return "the fence devices do not work";
     // Its watchdog may be off, so that only the administrator can go on.
     const mayRunServices = ({ name, engine }: Machine): boolean =>
@@ -159,7 +162,10 @@ export class ProgressWatch {
     if (all.length === 0) return null;
     const { cib } = dc.node!;
     const tied = tiedTo(resource, cib.first("configuration")!, true);
-    if (all.some((deed) => tied.has(deed.resource))) return "an operation that it depends on";
+    // A resource that was deleted may be the same service under another name.
+    const isTied = ({ resource: id }: Deed): boolean =>
+      tied.has(id) || cib.byId(id, "primitive") === null;
+    if (all.some(isTied)) return "an operation that it depends on";
     const properties = propertiesAt(cib, localDate(timeOf(this.#cluster, dc)));
     if (!properties.get("independent-recovery")) return "any operation, without the property";
     const byNode = [...Map.groupBy(all, ({ node }) => node).values()];
@@ -169,7 +175,7 @@ export class ProgressWatch {
     if (dc.engine!.stopping) return "the DC waits for an operation in order to leave";
     return isFencingDue(
       dc,
-      all.map(({ node }) => node),
+      all.flatMap(({ node, meta }) => [node, meta("migrate_target") ?? node]),
     )
       ? "a fencing waits for an operation on its node"
       : null;
@@ -201,6 +207,14 @@ function boundOf(cluster: SimulatedCluster, dc: Machine): number {
 
 function timeOf(cluster: SimulatedCluster, { clockMs }: Machine): ReturnType<typeof localTime> {
   return localTime(clockMs, timeZone(cluster.zone));
+}
+
+/** A service that runs may wait for its move to a better node until the next decision. */
+function isMissing({ world }: SimulatedCluster, what: string): boolean {
+  const [task, resource = ""] = what.split(" ");
+  return !world
+    .where(resource)
+    .some((node) => task === "start" || world.isPromoted(node, resource));
 }
 
 /** The starts and promotions that the scheduler would plan now, as `ACTION RESOURCE`. */

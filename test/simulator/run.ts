@@ -1,4 +1,5 @@
 import { Administrator } from "./administrator.ts";
+import { drawWriters } from "./agents/attribute-writers.ts";
 import { atRest, Checkers, unnoticed, whole } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import {
@@ -9,6 +10,7 @@ import {
   NIGHTLY,
   RESOURCES,
   randomConfiguration,
+  SLOW,
 } from "./configuration.ts";
 import { drawFaults, drawPace, PACES } from "./faults.ts";
 import { nightlyJob } from "./hour-rule.ts";
@@ -70,6 +72,7 @@ export interface RunResult {
   faults: number;
   violations: string[];
   knownLimits: string[];
+  excuses: ReadonlyMap<string, number>;
   log: string[];
   simulatedMs: number;
   events: number;
@@ -181,6 +184,8 @@ class Run {
     this.#tellDeeds();
     this.#checkers = new Checkers(this.#cluster);
     this.#unrest = new Unrest(this.#cluster, (text) => this.#checkers.fail(text));
+    // Storms keep the seeds with which they find their planted bugs.
+    if (storm === undefined) drawWriters(this.#cluster, seed, (text) => this.#checkers.fail(text));
     options.sabotage?.(this.#cluster);
   }
 
@@ -239,6 +244,7 @@ class Run {
       faults: this.#script.steps.length,
       violations: this.#checkers.all,
       knownLimits: this.#cluster.knownLimits,
+      excuses: cluster.excuses,
       log: cluster.log,
       simulatedMs: cluster.elapsedMs,
       events: cluster.queue.events,
@@ -251,13 +257,15 @@ class Run {
   }
 
   #configure(): void {
-    const { resources, constraints, options } = this.#configuration;
+    const { resources, constraints, defaults, options } = this.#configuration;
     this.#cluster.powerOn();
     this.#cluster.run(2_000);
     this.#admin.resourcesXml = resources;
     this.#admin.backup = `<configuration>${resources}${constraints}</configuration>`;
     this.#admin.modify("resources", resources);
     this.#admin.modify("constraints", constraints);
+    if (defaults !== "")
+      this.#admin.modify("configuration", `<configuration>${defaults}</configuration>`);
     for (const [name, value] of Object.entries(options)) this.#admin.setOption(name, value);
   }
 
@@ -308,7 +316,7 @@ class Run {
         ...RESOURCES,
         BLOCKING,
         NIGHTLY,
-        ...(cluster.isOfInit ? [APP, "address", "web"] : ["fence"]),
+        ...(cluster.isOfInit ? [APP, SLOW, "address", "web"] : ["fence"]),
       ]) {
         for (const { name } of cluster.machines) this.#admin.cleanup(resource, name);
       }

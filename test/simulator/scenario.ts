@@ -6,6 +6,7 @@ import { COMMAND_NAMES, COMMANDS } from "./commands.ts";
 import { SeededRandom } from "./random.ts";
 import { parseScript, printStep, type Script, ScriptError, type Step } from "./script.ts";
 import type { Command, Stage } from "./stage.ts";
+import { withInitSettings } from "./watchdogs/init.ts";
 import { type Deed, KILLED, NOT_STARTED, TIMED_OUT } from "./world.ts";
 
 const ENDINGS = new Map<number | null, string>([
@@ -70,7 +71,8 @@ function clusterOf(cib: Element, cibXml: string, script: Script): SimulatedClust
   for (const [index, name] of names.entries()) {
     if (name !== `node${index + 1}`) throw new ScriptError(`node ${index + 1} is called ${name}`);
   }
-  const cluster = new SimulatedCluster({ ...script, nodes: names.length, cib: cibXml });
+  const stored = script.init === undefined ? cibXml : withInitSettings(cib, script.init);
+  const cluster = new SimulatedCluster({ ...script, nodes: names.length, cib: stored });
   for (const clone of cib.descendants("clone")) {
     for (const { id } of primitives(clone)) cluster.world.clones.add(id);
   }

@@ -110,6 +110,9 @@ function resourceOf({ unit }: UnitRun): string {
 
 function asAgentRun(call: UnitRun): AgentRun {
   const { operation, timeoutMs } = call;
-  const env = { OCF_RESOURCE_INSTANCE: resourceOf(call) };
+  const env = {
+    OCF_RESOURCE_INSTANCE: resourceOf(call),
+    ...(operation === "inspect" && { MUSTER_SEEK_LEFTOVERS: "1" }),
+  };
   return { action: isQuestion(operation) ? "monitor" : operation, env, timeoutMs };
 }

@@ -13,11 +13,13 @@ export type Command = (stage: Stage, words: readonly string[]) => () => void;
 
 export const nothing = (): void => {};
 
-/** Machines by name, `all` of them, the `dc`, or `holder:RESOURCE`: whoever runs it. */
+/** Machines by name, `all` of them, the `dc`, `holder:RESOURCE`: whoever runs it, or `primary:RESOURCE`. */
 export function machines({ cluster }: Stage, names: readonly string[]): Machine[] {
   return names.flatMap((name) => {
     if (name === "all") return [...cluster.machines];
     if (name === "dc") return cluster.machines.filter((each) => each.node?.dcName === each.name);
+    if (name.startsWith("primary:"))
+      return cluster.machines.filter((each) => cluster.world.isPromoted(each.name, name.slice(8)));
     const resource = /^holder:(.+)$/.exec(name)?.[1];
     if (resource === undefined) return [cluster.machine(name)];
     return cluster.world.where(resource).map((holder) => cluster.machine(holder));

@@ -32,6 +32,8 @@ export interface Trace {
 /** An operation begins (`rc` null) or ends, as it really happens on a machine. */
 export interface Deed extends Omit<Trace, "rc"> {
   rc: number | null;
+  /** It is a node's own probe of whether it is empty, which no DC waits for. */
+  isLook: boolean;
   /** What the agent is told as `CRM_meta_NAME`. */
   meta(name: string): string | undefined;
   parameter(name: string): string | undefined;
@@ -100,11 +102,6 @@ export class World {
   script(key: string, script: AgentScript | null): void {
     if (script === null) this.#scripts.delete(key);
     else this.#scripts.set(key, script);
-  }
-
-  /** Some agent is not honest and quick. */
-  get isScripted(): boolean {
-    return this.#scripts.size > 0;
   }
 
   /** The units whose stop has left a process on this node. */
@@ -238,9 +235,10 @@ export class World {
   #tell(node: string, run: AgentRun, atMs: number, rc: number | null): void {
     const resource = run.env["OCF_RESOURCE_INSTANCE"] ?? "";
     const parameter: Deed["parameter"] = (name) => run.env[`OCF_RESKEY_${name}`];
+    const isLook = "MUSTER_SEEK_LEFTOVERS" in run.env;
     const meta: Deed["meta"] = (name) => parameter(`CRM_meta_${name}`);
     for (const listener of this.listeners) {
-      listener({ atMs, node, resource, action: run.action, rc, meta, parameter });
+      listener({ atMs, node, resource, action: run.action, rc, isLook, meta, parameter });
     }
   }
 

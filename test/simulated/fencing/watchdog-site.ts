@@ -6,6 +6,7 @@ import { COMMANDS } from "../../simulator/commands.ts";
 import { meta, monitor, nvpair, primitive } from "../../simulator/configuration.ts";
 import { SETTLE_LIMIT_MS } from "../../simulator/unrest.ts";
 import {
+  INIT_RESOURCE_DEFAULTS,
   INIT_WATCHDOG_MS,
   initProperties,
   type Watchdogs,
@@ -29,7 +30,7 @@ function cibOf({ watchdogs, properties }: SiteOptions): string {
     ${pairs.map(([name, value]) => nvpair("option", name, value)).join("")}</cluster_property_set></crm_config>
     <nodes/><constraints/><resources>${SERVICES.map((id) => primitive(id, monitor(id, "30s"))).join("")}</resources>
     <op_defaults>${meta("operations", { timeout: "60s" })}</op_defaults>
-    <rsc_defaults>${meta("defaults", { "resource-stickiness": "100" })}</rsc_defaults></configuration><status/></cib>`;
+    <rsc_defaults>${meta("defaults", INIT_RESOURCE_DEFAULTS)}</rsc_defaults></configuration><status/></cib>`;
 }
 
 export class WatchdogSite {

@@ -4,6 +4,7 @@
  */
 import { expect, setDefaultTimeout, test } from "bun:test";
 import { Contact } from "../../../internal/totem/contact.ts";
+import { meta, primitive } from "../../simulator/configuration.ts";
 import { WatchdogSite } from "./watchdog-site.ts";
 
 setDefaultTimeout(120_000);
@@ -46,6 +47,34 @@ test("step 3: a start under way is a doubt, also if nothing records it and nothi
     70_000,
   );
   expect(site.resets).toEqual(["node3"]);
+});
+
+test("step 3: an operation that can bring a service up voids the probes", () => {
+  const site = new WatchdogSite({ seed: 1, nodes: 3, watchdogs: "proven" });
+  const { cluster } = site;
+  const role = meta("db-clone", { promotable: "true" });
+  const db = `<clone id="db-clone">${role}${primitive("db", "", "", "Stateful")}</clone>`;
+  cluster.world.clones.add("db");
+  site.admin.modify("resources", `<resources>${db}</resources>`);
+  cluster.call("node1", "attributeUpdate", { name: "master-db", value: "1", node: "node1" });
+  cluster.run(2_000);
+  // The demotion begins when app has been stopped and probed, and starts it again behind the cluster's back.
+  site.admin.modify(
+    "constraints",
+    '<constraints><rsc_order id="o" first="db-clone" first-action="promote" then="mid" then-action="start"/></constraints>',
+  );
+  site.admin.modify("resources", `<resources>${primitive("mid", "")}</resources>`);
+  site.strike("ban mid node2");
+  site.strike("ban mid node3");
+  site.strike("agent node1/mid/stop takes=2000");
+  cluster.run(10_000);
+  cluster.world.listeners.push(({ node, action, rc, atMs }) => {
+    if (action === "demote" && rc === 0) cluster.world.arrive(node, "app", atMs);
+  });
+  site.strike("isolate node1");
+  cluster.run(40_000);
+  expect(cluster.world.trace.some(({ action }) => action === "demote")).toBe(true);
+  expect([cluster.world.violations, cluster.world.activeOn("node1")]).toEqual([[], []]);
 });
 
 test("step 4: after a member has come over from the other side, the wait counts from then", () => {

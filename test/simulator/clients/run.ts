@@ -133,6 +133,7 @@ export function simulateClients({
     faults: struck,
     violations: world.violations,
     knownLimits,
+    excuses: cluster.excuses,
     log,
     simulatedMs,
     events: queue.events,

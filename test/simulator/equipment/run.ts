@@ -38,6 +38,7 @@ export function simulateEquipment({ seed, faults = ROUNDS, kinds }: RunOptions):
     faults: struck,
     violations: checkers.all,
     knownLimits: cluster.knownLimits,
+    excuses: cluster.excuses,
     log,
     simulatedMs,
     events: queue.events,

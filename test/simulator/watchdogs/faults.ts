@@ -1,5 +1,5 @@
 /** What matters most to a cluster that fences by watchdog. */
-import { APP, UNITS } from "../configuration.ts";
+import { APP, RESOURCES, SLOW, UNITS } from "../configuration.ts";
 import type { SeededRandom } from "../random.ts";
 import type { Draw, Drawn, Fault } from "../troubles.ts";
 
@@ -116,6 +116,51 @@ const changingSplits: Draw = (r, nodes) => {
   return [[`agent */${APP}/stop takes=${r.between(50, 40_000)}`, atMs], ...steps];
 };
 
+const lostPrimary = (r: SeededRandom): Drawn => [
+  `${r.pick(["power-off", "isolate"])} primary:p`,
+  r.pick([r.between(8_000, 20_000), r.between(60_000, 150_000)]),
+];
+
+/** Attributes change all through a failover, whose notifications take a while. */
+const busyFailover: Draw = (r, nodes) => [
+  [`agent */p/notify takes=${r.between(50, 3_000)}`, 150_000],
+  [
+    r.pick([
+      "agent-writes p c d1",
+      `program-writes ${r.pick(nodes)} every=${r.between(700, 4_000)}`,
+    ]),
+    150_000,
+  ],
+  lostPrimary(r),
+];
+
+/** A start of minutes is under way when something else happens, or is part of the same failover. */
+const longStart: Draw = (r, nodes) => {
+  const slowly: Drawn = [`agent */${SLOW}/start takes=${r.between(45_000, 240_000)}`, 60_000];
+  if (r.between(0, 1) === 0) {
+    const others = nodes.filter(() => r.between(0, 1) === 0);
+    const bans = others.map((node): Drawn => [`ban ${SLOW} ${node}`, 3_000]);
+    return [
+      ...bans,
+      [slowly[0], slowly[1], 5_000],
+      [`power-off holder:${SLOW} primary:p`, 150_000, 5_000],
+    ];
+  }
+  const [meanwhile, forMs] = r.pick<Drawn>([
+    lostPrimary(r),
+    [`kill-resource ${r.pick([APP, ...RESOURCES])}`, null],
+    [`${r.pick(["standby", "shut-down", "power-off"])} ${r.pick(nodes)}`, 100_000],
+  ]);
+  return [slowly, [`kill-resource ${SLOW}`, null], [meanwhile, forMs, 7_000]];
+};
+
+/** The probe of a service that rests must not matter to a node that has to show that it is empty. */
+const restingServiceFails: Draw = (r) => [
+  ["meta d1 target-role Stopped", 90_000],
+  [`agent */d1/monitor ${r.pick(["rc=1", "takes=3600000"])}`, 45_000, 3_000],
+  ["isolate all", 30_000, 5_000],
+];
+
 const DRAWS: Record<string, Draw> = {
   "power-cut": (r) => [[`power-off ${HOLDER}`, failoverMs(r)]],
   "cut-off": (r, nodes) => [[`isolate ${r.pick([HOLDER, ...nodes])}`, failoverMs(r)]],
@@ -134,6 +179,10 @@ const DRAWS: Record<string, Draw> = {
   "long-one-way-loss": (r, nodes) => [
     [`cut-one-way ${shuffled(r, nodes).slice(0, 2).join(" ")}`, r.between(5_000, 100_000)],
   ],
+  "lost-primary": (r) => [lostPrimary(r)],
+  "busy-failover": busyFailover,
+  "long-start": longStart,
+  "resting-service-fails": restingServiceFails,
   succession,
   "changing-splits": changingSplits,
 };

@@ -1,9 +1,12 @@
 import { localTime } from "../../../internal/base/mod.ts";
+import { historiesOf, lastOperation, statesOf } from "../../../internal/cib/mod.ts";
+import { showsRunning } from "../../../internal/controller/mod.ts";
 import { hasLease, resetCause } from "../../../internal/forecast/mod.ts";
 import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { Element } from "../../../internal/xml/mod.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";
+import { FORGETTING_MS } from "../parameter-watch.ts";
 import { type Deed, KILLED } from "../world.ts";
 import { timeZone } from "../zones.ts";
 
@@ -51,20 +54,41 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
   });
 }
 
-/** A node is reset only where `muster check` has said so, or after trouble on its side, such as a late or failed stop. */
+/** The troubles of a machine that can cost it its reset. */
+const OWN = {
+  network: "the network loses packets",
+  stalled: "its engine or its watcher stood still or died",
+  ordered: "it was ordered to reset",
+  leftover: "a stop has left a process",
+  operation: "one of its own operations was slow or has failed",
+  look: "the probe of a service that it has run, or has no history of, was slow or has failed",
+};
+/** Those of a machine that it reaches. They count only if it had services to stop. */
+const OTHERS = {
+  stalled: "an engine or a scheduler on its side stood still, died or was slow",
+  operation: "its stops waited for a slow or failed operation on its side",
+};
+
+/** A node is reset only where `muster check` has said so, or after a trouble that explains it. */
 export class ResetWatch {
   readonly #cluster: SimulatedCluster;
   readonly #fail: (text: string) => void;
-  /** When each machine, or one that it reached, last had trouble. */
-  readonly #troubledMs = new Map<Machine, number>();
+  /** When each machine last had each trouble. */
+  readonly #troubledMs = new Map<string, number>();
   /** When each machine's engine last had quorum, or a ring that was not yet formed. */
   readonly #unawareMs = new Map<Machine, number>();
+  /** When each machine's engine last had quorum in a ring that worked. */
+  readonly #quorateMs = new Map<Machine, number>();
   /** The CIB that each machine had when it last knew of no loss of quorum. */
   readonly #cibs = new Map<Machine, Element>();
   /** The operations under way, by `NODE/LIFE/RESOURCE`. */
   readonly #underWay = new Map<string, Deed>();
-  /** Where the last start or stop has failed, by the same key. */
+  /** Where the last stop has failed, by the same key. */
   readonly #failed = new Set<string>();
+  /** When a resource was last started or stopped, by the same key. */
+  readonly #ranMs = new Map<string, number>();
+  /** When each machine last ran anything. */
+  readonly #servedMs = new Map<Machine, number>();
 
   constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
     this.#cluster = cluster;
@@ -83,14 +107,15 @@ export class ResetWatch {
   }
 
   #deed(deed: Deed): void {
-    const { node, resource, action, rc } = deed;
+    const { node, resource, action, rc, atMs } = deed;
     const machine = this.#cluster.machine(node);
     const key = `${node}/${machine.lives}/${resource}`;
     if (action === "meta-data") return;
+    if (action !== "monitor" && action !== "notify") this.#ranMs.set(key, atMs);
     if (rc === null) return void this.#underWay.set(key, deed);
     this.#underWay.delete(key);
     const isGood = action === "monitor" ? HONEST.includes(rc) || rc === KILLED : rc === 0;
-    if (!isGood) this.#troubled(machine);
+    if (!isGood) this.#troubledBy(deed);
     if (action === "stop" && !isGood) this.#failed.add(key);
     else if (action === "stop") this.#failed.delete(key);
   }
@@ -100,38 +125,70 @@ export class ResetWatch {
   }
 
   #look(): void {
-    const { machines, queue, ring } = this.#cluster;
-    for (const machine of machines) {
-      if (this.#hasTrouble(machine)) this.#troubled(machine);
-      if (machine.engine?.quorum?.quorate && machine.node!.synced)
-        this.#cibs.set(machine, machine.node!.cib);
-      if (machine.engine?.quorum?.quorate !== false || ring.forming)
+    const { machines, queue, ring, world, watchdogMs } = this.#cluster;
+    for (const machine of machines.filter(({ powered }) => powered)) {
+      const { name, engine } = machine;
+      this.#examine(machine);
+      if (world.activeOn(name).length + world.diedOn(name).length > 0)
+        this.#servedMs.set(machine, queue.nowMs);
+      if (engine?.quorum?.quorate && engine.node.synced) this.#cibs.set(machine, engine.node.cib);
+      if (engine?.quorum?.quorate !== false || ring.forming)
         this.#unawareMs.set(machine, queue.nowMs);
+      const wasQuorateMs = this.#quorateMs.get(machine) ?? Infinity;
+      if (engine?.quorum?.quorate && !ring.forming) this.#quorateMs.set(machine, queue.nowMs);
+      // No lease and watchdog together are shorter than this.
+      else if (queue.nowMs - wasQuorateMs > watchdogMs! && this.#quorateMs.delete(machine))
+        machine.outlivedResets += 1;
     }
   }
 
-  #hasTrouble(machine: Machine): boolean {
+  #examine(machine: Machine): void {
     const { queue, ring, world } = this.#cluster;
     const { name, engine, diedMs, sbd } = machine;
-    if (!machine.powered) return false;
-    const isSlow = ([, { atMs }]: [string, Deed]): boolean => queue.nowMs - atMs > QUICK_MS;
-    return (
-      ring.rough ||
-      (engine?.paused ?? diedMs !== null) ||
-      sbd!.stoodStill ||
-      sbd!.report?.state === "fenced" ||
-      machine.schedulerLagMs > 0 ||
-      world.leftoversOn(name).length > 0 ||
-      this.#own(machine, this.#underWay).some(isSlow) ||
-      this.#own(machine, this.#failed.entries()).length > 0
-    );
+    const isStalled = engine?.paused ?? diedMs !== null;
+    const isSlow = machine.schedulerLagMs > 0 || queue.nowMs < machine.scheduledUntilMs;
+    if (ring.rough) this.#note(machine, OWN.network);
+    if (isStalled || isSlow || sbd!.stoodStill) this.#note(machine, OWN.stalled);
+    if (isStalled || isSlow) this.#noteOnSide(machine, OTHERS.stalled);
+    if (sbd!.report?.state === "fenced") this.#note(machine, OWN.ordered);
+    if (world.leftoversOn(name).length > 0) this.#note(machine, OWN.leftover);
+    for (const [, deed] of this.#own(machine, this.#underWay))
+      if (queue.nowMs - deed.atMs > QUICK_MS) this.#troubledBy(deed);
+    if (this.#own(machine, this.#failed.entries()).length === 0) return;
+    this.#note(machine, OWN.operation);
+    this.#noteOnSide(machine, OTHERS.operation);
   }
 
-  #troubled(machine: Machine): void {
-    const { machines, queue, ring } = this.#cluster;
+  #troubledBy({ node, resource, isLook, atMs }: Deed): void {
+    const machine = this.#cluster.machine(node);
+    if (!isLook) {
+      this.#note(machine, OWN.operation);
+      return this.#noteOnSide(machine, OTHERS.operation);
+    }
+    const ranMs = this.#ranMs.get(`${node}/${machine.lives}/${resource}`) ?? -Infinity;
+    const history = statesOf(this.#cibs.get(machine) ?? new Element("cib"), node).flatMap((state) =>
+      historiesOf(state, resource),
+    );
+    const isKnown = history.some(
+      (each) => lastOperation(each) !== undefined && !showsRunning(each),
+    );
+    if (
+      !isKnown ||
+      ranMs >= this.#unawareMs.get(machine)! ||
+      machine.forgotMs > atMs - FORGETTING_MS
+    )
+      this.#note(machine, OWN.look);
+  }
+
+  #note({ name }: Machine, trouble: string): void {
+    this.#troubledMs.set(`${name} ${trouble}`, this.#cluster.queue.nowMs);
+  }
+
+  #noteOnSide(machine: Machine, trouble: string): void {
+    const { machines, ring } = this.#cluster;
     for (const other of machines)
-      if (other === machine || ring.reaches(machine.nodeId, other.nodeId))
-        this.#troubledMs.set(other, queue.nowMs);
+      if (other !== machine && ring.reaches(machine.nodeId, other.nodeId))
+        this.#note(other, trouble);
   }
 
   #isAnnounced({ name, clockMs }: Machine, cib: Element): boolean {
@@ -143,25 +200,26 @@ export class ResetWatch {
 
   #reset(machine: Machine): void {
     this.#look();
-    const { queue, watchdogMs } = this.#cluster;
-    const lastFedMs = queue.nowMs - machine.watchdogFactor * watchdogMs!;
-    if (lastFedMs - (this.#troubledMs.get(machine) ?? -Infinity) < watchdogMs!) return;
-    // The administrator may have changed something since the loss.
-    if (
-      [this.#cibs.get(machine), machine.node?.cib].some(
-        (cib) => cib && this.#isAnnounced(machine, cib),
-      )
-    )
-      return;
-    const running = this.#cluster.world.activeOn(machine.name);
-    // L111: a ring that does not form reports no loss of quorum.
-    const wasLate = this.#unawareMs.get(machine)! > lastFedMs + watchdogMs! - EMPTYING_MS;
-    const lately = this.#cluster.world.trace.findLast(
-      ({ node, action }) => node === machine.name && action === "stop",
-    );
-    if (wasLate && (running.length > 0 || (lately?.atMs ?? 0) > lastFedMs)) return;
+    const excuse = this.#excuse(machine);
+    if (excuse !== undefined) return void this.#cluster.excuse(`a reset: ${excuse}`);
     this.#fail(
       `${machine.name} was reset, although it was healthy and nothing had warned of that: ${machine.sbd!.report?.doubt}`,
     );
+  }
+
+  #excuse(machine: Machine): string | undefined {
+    const { queue, watchdogMs } = this.#cluster;
+    const lastFedMs = queue.nowMs - machine.watchdogFactor * watchdogMs!;
+    const hadServices = (this.#servedMs.get(machine) ?? -Infinity) > lastFedMs - LOOK_MS;
+    // The administrator may have changed something since the loss.
+    const cibs = [this.#cibs.get(machine), machine.node?.cib];
+    if (cibs.some((cib) => cib && this.#isAnnounced(machine, cib)))
+      return "muster check has said so";
+    const trouble = [...Object.values(OWN), ...(hadServices ? Object.values(OTHERS) : [])].find(
+      (each) =>
+        (this.#troubledMs.get(`${machine.name} ${each}`) ?? -Infinity) > lastFedMs - LOOK_MS,
+    );
+    const wasLate = this.#unawareMs.get(machine)! > lastFedMs + watchdogMs! - EMPTYING_MS;
+    return trouble ?? (wasLate && hadServices ? "L111, its ring did not form" : undefined);
   }
 }
