@@ -83,6 +83,8 @@ export class Context {
 
   /** When the ring that stands, or stood last, was installed. */
   installedAt = -Infinity;
+  /** When the present attempt at a new ring began. */
+  leftOperationalAt = -Infinity;
   readonly contact = new Contact();
 
   commitToken: CommitToken | null = null;

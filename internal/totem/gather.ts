@@ -9,6 +9,7 @@ import { isSubset, minus, sameSet, union } from "./sets.ts";
 export function enterGather(c: Context, why: string): void {
   c.out.log("debug", `entering GATHER state: ${why}`);
   c.stats.gatherEntered += 1;
+  if (c.state === "operational") c.leftOperationalAt = c.now;
   c.state = "gather";
   c.originatedToken = false;
   c.procs = union(c.procs, [c.me]);
@@ -115,10 +116,12 @@ function isOldLeave(c: Context, join: Join): boolean {
  * Calls us failed, and was sent before its sender could know of the ring that we have just formed:
  * a ring clears all suspicions. Answered with one of our own it would part us again; and where
  * several rings form at about the same time, as they do when all wait for the same timer, each
- * would do so to the others, round after round. Whoever still means it says it again within `join`.
+ * would do so to the others, round after round. The same holds for the joins that have drawn us into this
+ * gather: a node that resumes after a pause first answers the old ones in its queue, and takes that back at once.
+ * Whoever still means it says it again within `join`.
  */
 function isOvertaken(c: Context, join: Join): boolean {
-  const fresh = c.now - c.installedAt < c.settings.join;
+  const fresh = c.now - Math.max(c.installedAt, c.leftOperationalAt) < c.settings.join;
   return fresh && join.ringSeq < c.ring.seq && join.failed.includes(c.me);
 }
 

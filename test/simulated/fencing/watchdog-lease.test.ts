@@ -59,6 +59,17 @@ test.each([2, 3, 4, 12])(
   },
 );
 
+test.each(["node1", "node2", "node3"])("%s stands still for 10 s, and is back at once", (node) => {
+  for (const seed of [1, 2, 3]) {
+    const site = siteOf({ seed });
+    site.strike(`suspend ${node} takes=10000`);
+    site.cluster.run(11_000);
+    expect(site.cluster.machines.map(({ engine }) => engine?.quorum?.members.length)).toEqual([
+      3, 3, 3,
+    ]);
+  }
+});
+
 test("a cluster that has lost nodes from its list still fences in time", () => {
   const site = siteOf({ nodes: 5 });
   const { cluster } = site;
