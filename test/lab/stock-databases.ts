@@ -14,7 +14,7 @@ import {
   SERVICES,
   type Service,
 } from "./real-services/recipes.ts";
-import { addHardware, resets, setSwitch, WATCHDOG } from "./sbd/hardware.ts";
+import { addHardware, removeHardware, resets, setSwitch, WATCHDOG } from "./sbd/hardware.ts";
 import { holderOf } from "./services.ts";
 
 const DATABASES = [
@@ -103,3 +103,4 @@ await runChecks(
     check(database, "long-cut", lasting("cut", 40, "heal")),
   ]),
 );
+removeHardware();
