@@ -35,6 +35,8 @@ interface Example {
   samples?: Record<string, string>;
   /** Further keys, which have no default. */
   choices?: (keyof typeof CHOICES)[];
+  /** It still accepts the word `failover` of earlier releases, which the help no longer shows. */
+  takesFailover?: true;
   /** The health check without `check=…`, where the example's guide sets the service up to pass it. */
   check?: string;
   /** For a call without any, if the file has further ones that are only wanted on request. */
@@ -51,7 +53,6 @@ const CHOICES = {
   drbd: "[drbd=r0]",
   check: "[check=http://localhost/]  a health check; see 'muster help health-checks'",
   "address-first": "[address-first=yes]  for a service that binds its floating address",
-  failover: "[failover=fast]  without data, do not wait for fencing; see 'muster help haproxy'",
   version: "[version=17]  if several are installed",
 };
 
@@ -59,9 +60,6 @@ const WITHOUT_CHECK =
   "Note: Without a health check, a service that hangs or answers with errors goes unnoticed. Add one with check=http://localhost/";
 const WHERE_ARE_DATA = `Where do the data of this service live? With this file, what it stores on a node stays behind when it moves.
 Add data=none, data=nfs, data=disk or data=drbd; see 'muster help own-application'.`;
-const FAST = `Note: With failover=fast, a node that is cut off or paused can hold an address for a while after another node has taken it.
-To notice a lost node within about 2 s, also run this. A node that pauses for that long can then be fenced:
-  pcs cluster config update totem token=1000 token_coefficient=0`;
 
 const EXAMPLES = new Map<string, Example>([
   [
@@ -70,16 +68,8 @@ const EXAMPLES = new Map<string, Example>([
       source: serviceExample,
       about: "your own systemd units, container or timer; see 'muster help own-application'",
       samples: { unit: "nginx" },
-      choices: [
-        "data",
-        "directory",
-        "device",
-        "fstype",
-        "drbd",
-        "check",
-        "address-first",
-        "failover",
-      ],
+      choices: ["data", "directory", "device", "fstype", "drbd", "check", "address-first"],
+      takesFailover: true,
     },
   ],
   [
@@ -87,7 +77,8 @@ const EXAMPLES = new Map<string, Example>([
     {
       source: haproxyExample,
       about: "haproxy on all nodes, with addresses that spread over them",
-      choices: ["check", "failover"],
+      choices: ["check"],
+      takesFailover: true,
     },
   ],
   [
@@ -173,9 +164,10 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
     "prefix",
     ...Object.keys(samples),
     ...choices,
+    ...(example.takesFailover ? ["failover"] : []),
   ]);
   const wishes = required(readWishes(values));
-  const { addresses, check = example.check, isFast } = wishes;
+  const { addresses, check = example.check, failover } = wishes;
   const cib = await makeEnvironment().cib.read();
   const configuration = cib.ok ? cib.value.first("configuration") : null;
   const nodes = values.get("nodes")?.split(",") ?? clusterNodes(configuration);
@@ -183,7 +175,7 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
   const agents = primitives?.map((each) => `${each.get("class")}:${each.get("type")}`) ?? null;
   const isUnanswered = name === "service" && !values.has("data");
   const needsAnswer =
-    isFast ||
+    failover === "fast" ||
     addresses.length > 1 ||
     listOf(values.get("unit")).length > 1 ||
     [...DATA_WORDS, "address-first"].some((key) => values.has(key));
@@ -210,7 +202,6 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
   // A service of the user's own may well have no address, and then no clients either.
   const isServer = addresses.length > 0 || !values.has("data");
   if (check === undefined && choices.includes("check") && isServer) complain(WITHOUT_CHECK);
-  if (isFast) complain(FAST);
   for (const warning of warnings) complain(`Warning: ${warning}`);
   const taken = exampleIds(text).filter((id) => configuration?.byId(id));
   if (taken.length > 0)

@@ -40,7 +40,7 @@ export const OPTIONS = {
   },
   stateless: {
     type: "boolean",
-    description: "two nodes without fencing, only for addresses and services without data",
+    description: "only for services without data: quicker failovers; two nodes need no fencing",
   },
   "no-fencing": { type: "boolean", description: "for tests only: services can then run twice" },
   ...PASSWORD_OPTION,
@@ -82,7 +82,12 @@ export function readWishes(given: Options, ask: (prompt: string) => string | nul
     : arbitrator
       ? machineOf(arbitrator)
       : null;
-  return { name, nodes, arbitrator: third, fencing: fencingOf(options), watchdog, provesWatchdogs };
+  const fencing = fencingOf(options);
+  const wishes = { name, nodes, arbitrator: third, fencing, watchdog, provesWatchdogs };
+  const canFence = nodes.length > 2 || third !== null;
+  return fencing.kind === "stateless" && canFence
+    ? { ...wishes, fencing: { kind: "watchdog" }, isStateless: true }
+    : wishes;
 }
 
 function fencingOf({ disk, fence, stateless, "no-fencing": none }: Options): Fencing {

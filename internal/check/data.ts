@@ -1,5 +1,12 @@
 /** The services whose clients would find other data after a move, and what a node has to look at to know. */
-import { knownAgent, knownFamily, primitivesWithData } from "../cib/mod.ts";
+import {
+  followedAddressOf,
+  knownAgent,
+  knownFamily,
+  primitivesWithData,
+  servicesOf,
+} from "../cib/mod.ts";
+import { DEFAULT_TOKEN_MS } from "../corosync-conf/mod.ts";
 import { nameList, say } from "../messages/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
 import { type Cluster, idsOf } from "./cluster.ts";
@@ -41,7 +48,8 @@ export const DATA_CHECKS: readonly Check<Cluster>[] = [
           // No node is named, so that an acknowledgement outlasts a move.
           resources: idsOf([...new Set([service, ...moving])]),
           // Without fencing, each split leaves two copies that differ.
-          ...(working.config.stateless && { severity: "critical" }),
+          ...(working.config.stateless &&
+            !working.config.fencingEnabled && { severity: "critical" }),
           causes: [...new Set(folders.map(areaOf))],
           text: say("data-stays-behind.text", {
             id,
@@ -59,9 +67,52 @@ export const DATA_CHECKS: readonly Check<Cluster>[] = [
     basis: "computed",
     severity: "critical",
     *find({ working: { config, cib } }) {
-      const resources = config.stateless ? idsOf(primitivesWithData(cib)) : [];
+      const resources =
+        config.stateless && !config.fencingEnabled ? idsOf(primitivesWithData(cib)) : [];
       if (resources.length > 0)
         yield { resources, text: say("data-without-fencing.text", { ids: nameList(resources) }) };
+    },
+  },
+  {
+    id: "data-with-short-token",
+    title: "storage or a database in a cluster that gives a silent node up early",
+    basis: "computed",
+    severity: "warning",
+    *find({ conf, working: { config, cib } }) {
+      const { token = Infinity, consensus = 0 } = conf?.timers ?? {};
+      const isShort = config.fencingEnabled && token < DEFAULT_TOKEN_MS;
+      const resources = isShort ? idsOf(primitivesWithData(cib)) : [];
+      const values = { ids: nameList(resources), seconds: ((token + consensus) / 1000).toFixed(1) };
+      if (resources.length > 0)
+        yield {
+          resources,
+          text: say("data-with-short-token.text", values),
+          fix: `pcs cluster config update totem token=${DEFAULT_TOKEN_MS}`,
+        };
+    },
+  },
+  {
+    id: "address-waits-for-fencing",
+    title: "an address without data that waits for a watchdog, although it could move sooner",
+    basis: "computed",
+    severity: "notice",
+    *find({ working }) {
+      const { cib, config, resourcesById } = working;
+      if (!config.fencingEnabled || !config.haveWatchdog) return;
+      const withData = new Set(idsOf(primitivesWithData(cib)));
+      for (const { kind, addresses, resources } of servicesOf(cib)) {
+        if (kind !== "cloned" || resources.some((id) => withData.has(id))) continue;
+        for (const { id } of addresses) {
+          const address = resourcesById.get(id);
+          if (address?.needsFencing && !address.top().isClone && followedAddressOf(address.xml))
+            yield {
+              subject: id,
+              resources: [id],
+              text: say("address-waits-for-fencing.text", { id }),
+              command: ["resource", "meta", id, "requires=quorum"],
+            };
+        }
+      }
     },
   },
 ];

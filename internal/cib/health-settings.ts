@@ -211,7 +211,7 @@ export function companionsOf(primitive: Element): Element[] {
 
 /** The address that a resource adds to its node, if it does. */
 export function addressOf(primitive: Element): FollowedAddress | null {
-  if (!/^IP(v6)?addr2?$/.test(holdersOf(primitive)[0].get("type") ?? "")) return null;
+  if (!isAddressType(holdersOf(primitive)[0].get("type") ?? "")) return null;
   const { ipv6addr, ip = ipv6addr, nic = "", network_namespace } = usualParameters(primitive);
   // eth0:3 is eth0 with a label.
   return ip && !network_namespace ? { ip, nic: nic.split(":")[0]! } : null;
@@ -220,4 +220,14 @@ export function addressOf(primitive: Element): FollowedAddress | null {
 export function followedAddressOf(primitive: Element): FollowedAddress | null {
   const address = addressOf(primitive);
   return address && isTrue(metaOf(withDefaults(primitive), "follow-network")) ? address : null;
+}
+
+/** An address that moves before its node is fenced, once nobody answers for it. */
+export function earlyAddressOf(primitive: Element): FollowedAddress | null {
+  const isEarly = metaOf(withDefaults(primitive), "requires")?.toLowerCase() === "quorum";
+  return isEarly && primitive.ancestor("clone") === null ? addressOf(primitive) : null;
+}
+
+export function isAddressType(type: string): boolean {
+  return /^IP(v6)?addr2?$/.test(type);
 }

@@ -1,5 +1,5 @@
 import { assert, INFINITY_SCORE, parseScore } from "../base/mod.ts";
-import { parseIntervalMs } from "../cib/mod.ts";
+import { isAddressType, parseIntervalMs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** One action of a transition graph. */
@@ -26,6 +26,8 @@ export interface GraphAction {
   /** Nodes (uuid) that are down once this is done. */
   downed: string[];
   element: Element;
+  /** The start of an address beside a fencing. It may wait on its node until the lost one is silent, and is little work. */
+  isTakeover?: true;
 }
 
 export interface GraphResource {
@@ -86,6 +88,8 @@ export function readGraph(root: Element): Graph {
   const actions = new Map<number, GraphAction>();
   const sets = new Map(root.elements("tied_set").map((element) => [element.id, readSet(element)]));
   const synapses = root.elements("synapse").map((element) => readSynapse(element, actions, sets));
+  if (actions.values().some(({ operation }) => operation === "stonith"))
+    for (const action of actions.values().filter(startsAddress)) action.isTakeover = true;
   const recheck = root.get("recheck-by");
   return {
     synapses,
@@ -225,4 +229,8 @@ function integer(text: string | null, fallback: number): number {
 /** What a notification tells its agent under this name, such as `type` or `stop_uname`. Empty for other actions. */
 export function noticeOf({ operation, parameters }: GraphAction, name: string): string {
   return (operation === "notify" && parameters[`CRM_meta_notify_${name}`]) || "";
+}
+
+export function startsAddress({ operation, resource }: GraphAction): boolean {
+  return operation === "start" && isAddressType(resource?.type ?? "");
 }

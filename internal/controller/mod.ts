@@ -4,7 +4,13 @@ export { type DcState, DesignatedController } from "./dc.ts";
 export type * from "./dc-types.ts";
 export { type Candidate, electDc } from "./election.ts";
 export { mayArrive, stopsWithoutQuorum } from "./emptying.ts";
-export { type GraphAction, type GraphResource, readAction, readGraph } from "./graph.ts";
+export {
+  type GraphAction,
+  type GraphResource,
+  readAction,
+  readGraph,
+  startsAddress,
+} from "./graph.ts";
 export { HAND_OVER_MS, stopsByItself } from "./hand-over.ts";
 export {
   historyEntries,

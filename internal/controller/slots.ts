@@ -83,5 +83,7 @@ function count(counts: Map<string, number>, action: GraphAction, by: number): vo
 
 /** A connection is no work, and may wait a minute for a remote node that is off. */
 export function occupiedNodes(action: GraphAction): string[] {
-  return action.kind !== "rsc_op" || isOfConnection(action) ? [] : nodesOf(action);
+  return action.kind !== "rsc_op" || isOfConnection(action) || action.isTakeover
+    ? []
+    : nodesOf(action);
 }

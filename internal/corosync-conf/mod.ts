@@ -16,6 +16,6 @@ export { checkLoggers } from "./read-logging.ts";
 export { MTU_BOUNDS } from "./read-mtu.ts";
 export { addressNames, type Resolved } from "./read-nodes.ts";
 export { expectedVotesOf, readTieBreaker } from "./read-quorum.ts";
-export { defaultTimers, timersIn } from "./read-timers.ts";
+export { DEFAULT_TOKEN_MS, defaultTimers, timersIn } from "./read-timers.ts";
 export * from "./tree.ts";
 export * from "./unsupported.ts";

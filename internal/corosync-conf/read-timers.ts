@@ -16,12 +16,23 @@ export function readTimers(root: ConfSection, nodes: number): Result<TotemTimers
 }
 
 /** The timers of a corosync.conf that sets none, or only `token_coefficient`. */
-export function defaultTimers(nodes: number, coefficientMs?: number): TotemTimers {
-  return timersIn(newSection(""), nodes, coefficientMs);
+export const DEFAULT_TOKEN_MS = 3_000;
+
+export function defaultTimers(
+  nodes: number,
+  coefficientMs?: number,
+  tokenMs?: number,
+): TotemTimers {
+  return timersIn(newSection(""), nodes, coefficientMs, tokenMs);
 }
 
-/** The timers that this file would give so many nodes, unchecked. `coefficientMs` counts if the file sets none. */
-export function timersIn(root: ConfSection, nodes: number, coefficientMs = 650): TotemTimers {
+/** The timers that this file would give so many nodes, unchecked. The last two arguments count if the file sets none. */
+export function timersIn(
+  root: ConfSection,
+  nodes: number,
+  coefficientMs = 650,
+  tokenMs = DEFAULT_TOKEN_MS,
+): TotemTimers {
   // A value of 0 means "default" for those that must not be 0, as in the original.
   const number = (name: string, fallback: number) => {
     const text = lastValue(root, "totem", name);
@@ -29,7 +40,7 @@ export function timersIn(root: ConfSection, nodes: number, coefficientMs = 650):
   };
   const nonZero = (name: string, fallback: number) => number(name, 0) || fallback;
   const coefficient = number("token_coefficient", coefficientMs);
-  const token = nonZero("token", 3000) + (nodes > 2 ? (nodes - 2) * coefficient : 0);
+  const token = nonZero("token", tokenMs) + (nodes > 2 ? (nodes - 2) * coefficient : 0);
   const retransmits = nonZero("token_retransmits_before_loss_const", 4);
   const tokenRetransmit = nonZero("token_retransmit", Math.trunc(token / (retransmits + 0.2)));
   return {

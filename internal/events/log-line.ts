@@ -110,6 +110,11 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
     "warning",
     say(kind, { resource, node, seconds: Math.round(afterMs / 1000) }),
   ],
+  "address-awaited": ({ outcome, obstacle, waitedMs, resource, node }) => {
+    const values = { resource, node, seconds: (waitedMs / 1000).toFixed(1) };
+    const why = say(`address-awaited.${obstacle ?? "unanswered"}`);
+    return ["notice", say(`address-awaited.${outcome}`, { ...values, why })];
+  },
   "ticket-changed": ({ kind, ticket, from, to }) => ["debug", say(kind, { ticket, from, to })],
   "configuration-changed": ({ kind, ...values }) => ["info", say(kind, values)],
   "configuration-edits": ({ kind, version, edits }) => ["info", say(kind, { version, edits })],

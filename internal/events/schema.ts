@@ -108,6 +108,14 @@ const ClusterEvent = z.discriminatedUnion("kind", [
     missedMs: z.number().optional(),
   }),
   // Its stop after a failed health check was about to time out.
+  // The start of an address has waited for a lost node's silence, or for its fencing.
+  event("address-awaited", {
+    resource: text,
+    node,
+    outcome: z.enum(["silent", "fenced", "declined"]),
+    obstacle: z.enum(["answered", "cannot-ask"]).optional(),
+    waitedMs: number,
+  }),
   event("service-killed", { resource: text, node, afterMs: number }),
   event("ticket-changed", { ticket: text, from: text, to: text }),
   event("configuration-changed", { version: text, user: text, origin: text }),

@@ -1,6 +1,7 @@
 /** What holds a resource back whichever node it might use. */
 
 import { isTrue } from "../base/mod.ts";
+import { earlyAddressOf } from "../cib/mod.ts";
 import { lineage, membersCanFence, pairsOf } from "../forecast/mod.ts";
 import { say } from "../messages/mod.ts";
 import { type Node, primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
@@ -207,7 +208,10 @@ export function* unfenced(working: WorkingSet, resource: Resource): Iterable<Cau
     const waits =
       resource.activeOn.includes(node) ||
       (resource.needsFencing && resource.activeOn.length === 0 && resource.assignedTo !== null);
-    if (waits) yield awaitedFencing(working, node);
+    if (!waits) continue;
+    const cause = awaitedFencing(working, node);
+    const isEarly = earlyAddressOf(resource.xml) !== null;
+    yield isEarly ? { ...cause, why: say("explain.awaits-silence", { node: node.name }) } : cause;
   }
 }
 

@@ -1,6 +1,7 @@
 import { withoutInstance } from "../base/mod.ts";
 import { statesOf } from "../cib/mod.ts";
 import { type GraphAction, servicesOf } from "../controller/mod.ts";
+import { SILENCE_MS } from "../health/mod.ts";
 import {
   type Action,
   type Node,
@@ -143,7 +144,12 @@ export class Journal {
       const priorityMs = 1000 * (Number(action.parameters["CRM_meta_priority_fencing_delay"]) || 0);
       return added(delayed(start, priorityMs), this.fencingTime(action.node ?? "", working));
     }
-    const tookMs = this.#timesTaken.get(`${action.resource?.id} ${action.operation}`) ?? 0;
+    const resource = action.isTakeover && working.resourcesById.get(action.resource!.id);
+    const isAskedFor =
+      resource && !resource.needsFencing && resource.activeOn.some(({ unclean }) => unclean);
+    const tookMs =
+      (this.#timesTaken.get(`${action.resource?.id} ${action.operation}`) ?? 0) +
+      (isAskedFor ? SILENCE_MS : 0);
     const timeoutMs = action.operation === "stonith" ? config.fencingTimeoutMs : action.timeoutMs;
     return {
       expectedMs: start.expectedMs + tookMs,

@@ -2,6 +2,7 @@
  * Health checks and the networks of addresses: what a node reports, and what it does about a
  * failure.
  */
+export { AddressQuestions, QUESTION_MS, SILENCE_MS } from "./address-questions.ts";
 export { type Circumstances, NetworkJudge, ServiceJudge } from "./judges.ts";
 export { Neighbours } from "./neighbours.ts";
 export { parseReport, printReport, type Report, SPARED, STATES } from "./report.ts";
@@ -13,5 +14,6 @@ export {
   type Sample,
   Sampler,
   TICK_MS,
+  type Vacancy,
   type Watch,
 } from "./sampler.ts";

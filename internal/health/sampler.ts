@@ -43,6 +43,9 @@ export type Watch =
   /** Whenever `announcements` grows, the node tells its neighbours again that it has the address. */
   | ({ kind: "network"; peers: string[]; announcements?: number } & FollowedAddress);
 
+/** An address that a node is to take over, and for which it asks meanwhile: see `address-questions.ts`. */
+export type Vacancy = { kind: "vacancy" } & FollowedAddress;
+
 /** The result of one attempt. It has passed if it has no `miss`, or only `not-on-address`. */
 export type Sample = Pick<Report, "miss" | "address">;
 export type Attempt = (done: (sample: Sample) => void) => Cancel;

@@ -30,11 +30,6 @@ export function* wishProblems({ nodes, arbitrator, fencing }: Wishes): Generator
       "Two nodes cannot fence by watchdog alone: the loss of one would reset the other.",
       "Add --arbitrator HOST, --disk PATH or --fence 'AGENT NAME=VALUE...'. See 'muster help fencing'. If no service will have data, --stateless needs none of these; see 'muster help two-nodes'.",
     ];
-  if (fencing.kind === "stateless" && (nodes.length > 2 || arbitrator))
-    yield [
-      "--stateless is for two machines. With a third one, the cluster can fence by watchdog.",
-      "Leave out --stateless.",
-    ];
   if (fencing.kind === "devices") yield* deviceProblems(fencing.devices);
 }
 

@@ -14,8 +14,18 @@ export interface Attempt {
 /** `prepared`: an earlier run has written files, but no node has ever started. `foreign`: not this command's cluster. */
 export type Stage = "blank" | "prepared" | "started" | "finished" | "foreign";
 
-export function attemptOf({ name, nodes, arbitrator, fencing, watchdog }: Wishes): Attempt {
-  const method = fencing.kind === "devices" ? fencing.kind : [fencing, watchdog];
+export function attemptOf({
+  name,
+  nodes,
+  arbitrator,
+  fencing,
+  watchdog,
+  isStateless,
+}: Wishes): Attempt {
+  const method =
+    fencing.kind === "devices"
+      ? fencing.kind
+      : [fencing, watchdog, ...(isStateless ? ["stateless"] : [])];
   const disks = fencing.kind === "disks" ? fencing.disks : [];
   return {
     cluster: name,

@@ -12,10 +12,11 @@ import type { Machines, Wishes } from "./types.ts";
 const SHORTEST_WATCHDOG_S = 10;
 const START_LIMIT_S = 300;
 /**
- * A silent node is lost after 2.2 s, which is safe where no node is reset for a pause. A node that boots while the
- * other is off does not wait for it.
+ * A silent node is lost after 2.2 s. A hiccup of the network then stops or moves services, which costs little without data.
+ * In a pair, a node that boots while the other is off does not wait for it.
  */
-const STATELESS_RING = ["totem", "token=1000", "quorum", "wait_for_all=0"];
+const STATELESS_TOKEN_MS = 1_000;
+const STATELESS_PAIR = ["totem", `token=${STATELESS_TOKEN_MS}`, "quorum", "wait_for_all=0"];
 /**
  * What each node beyond the second adds to the token's timeout. A failover by watchdog takes 5.6 such timeouts, so
  * Corosync's 650 ms would make twelve nodes wait for a minute. With this value, three nodes still bear a pause of 6 s.
@@ -75,7 +76,8 @@ function pcs(line: string, ...more: string[]): Step {
   return { words: [...line.split(" "), ...more] };
 }
 
-function timersOf({ nodes, fencing }: Wishes): TotemTimers {
+function timersOf({ nodes, fencing, isStateless }: Wishes): TotemTimers {
+  if (isStateless) return defaultTimers(nodes.length, 0, STATELESS_TOKEN_MS);
   const byWatchdog = fencing.kind === "watchdog";
   return defaultTimers(nodes.length, byWatchdog ? WATCHDOG_COEFFICIENT_MS : undefined);
 }
@@ -88,6 +90,9 @@ function setupSteps(wishes: Wishes, stage: Stage): Step[] {
       ...each.addresses.slice(0, most).map((address) => `addr=${address}`),
     ]);
   const byWatchdog = fencing.kind === "watchdog";
+  const token = wishes.isStateless
+    ? [`token=${STATELESS_TOKEN_MS}`, "token_coefficient=0"]
+    : [`token_coefficient=${WATCHDOG_COEFFICIENT_MS}`];
   // pcs knows the arbitrator by what corosync.conf calls it.
   const host = arbitrator ? [arbitrator.addresses[0] ?? arbitrator.name] : [];
   return [
@@ -96,8 +101,8 @@ function setupSteps(wishes: Wishes, stage: Stage): Step[] {
       "cluster setup",
       name,
       ...listed(nodes),
-      ...(fencing.kind === "stateless" ? STATELESS_RING : []),
-      ...(byWatchdog ? ["totem", `token_coefficient=${WATCHDOG_COEFFICIENT_MS}`] : []),
+      ...(fencing.kind === "stateless" ? STATELESS_PAIR : []),
+      ...(byWatchdog ? ["totem", ...token] : []),
       ...(stage === "prepared" ? ["--force"] : []),
     ),
     ...(arbitrator ? arbitratorSteps(arbitrator, byWatchdog ? timersOf(wishes) : null) : []),
@@ -164,7 +169,7 @@ function fencingSteps(wishes: Wishes, measuredMs: number): Step[] {
         pcs(
           `property set stonith-watchdog-timeout=${2 * Math.max(watchdogSeconds(wishes), Math.round(measuredMs / 1000))}`,
         ),
-        pcs("property set watchdog-lease=true"),
+        pcs("property set watchdog-lease=true", ...(wishes.isStateless ? ["stateless=true"] : [])),
       ];
     case "disks":
       return [create("sbd", "fence_sbd", `devices=${fencing.disks.join()}`)];
@@ -196,6 +201,12 @@ export function fencingNotes(wishes: Wishes, machines: Machines): string[] {
     kind === "watchdog"
       ? `Fencing is by watchdog: a node is reset if it hangs for ${watchdogSeconds(wishes)} s, or loses the majority and cannot stop its services in about that time.`
       : "Fencing is through the shared disk, and each node's watchdog resets it if it hangs.",
+    ...(wishes.isStateless
+      ? [
+          "A node counts as lost after 2.2 s, and a switch that is away for that long stops all services until it is back. " +
+            "So 'muster apply' refuses a service that has data.",
+        ]
+      : []),
     ...(soft.length === 0
       ? []
       : [

@@ -20,6 +20,8 @@ export interface Wishes {
   fencing: Fencing;
   /** Null for /dev/watchdog, which softdog provides where nothing else does. */
   watchdog: string | null;
+  /** With a third machine, a cluster for services without data fences by watchdog, and gives a silent node up sooner. */
+  isStateless?: boolean;
   /** Each machine may be reset once, to prove its watchdog. */
   provesWatchdogs?: boolean;
 }

@@ -11,6 +11,7 @@ export const CHINESE_EXPLANATIONS: Record<keyof typeof ENGLISH_EXPLANATIONS, str
   "explain.already-there": "它已在该节点运行，且没有其他节点得分更高",
   "explain.and-then": "然后 {step}",
   "explain.attribute-is": "节点属性 {name} 为 {text}",
+  "explain.awaits-silence": "一旦其网络上无人应答该地址就会迁移，否则要等到 {node} 被隔离",
   "explain.awaits-fencing": "必须先隔离 {node}",
   "explain.bans-everywhere": "{failure}，因此它不能在任何节点上运行",
   "explain.bans-from-node": "{failure}，因此它不能在此节点上运行",

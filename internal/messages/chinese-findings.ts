@@ -101,6 +101,13 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "data-without-fencing.effect": "脑裂后两个节点都会写入，数据会丢失或损坏。",
   "data-without-fencing.next": "请删除这些资源，或添加隔离；见 'muster help two-nodes'。",
   "data-without-fencing.text": "集群是无状态的且没有隔离，但 {ids} 可能有数据",
+  "data-with-short-token.effect": "节点或交换机的短暂停顿就会停止这些服务，或导致其节点被隔离。",
+  "data-with-short-token.next": "请恢复默认值；在默认值下，没有数据的地址仍会在约 8 秒后迁移：",
+  "data-with-short-token.text": "节点静默仅 {seconds} 秒就被视为丢失，但 {ids} 可能有数据",
+  "address-waits-for-fencing.effect": "其节点丢失后，客户端要等待 20 秒或更久，而约 8 秒就足够了。",
+  "address-waits-for-fencing.next":
+    "如果其服务不保存数据，可让它在原节点不再应答后立即迁移。请在文件中为它的元属性添加 'requires: quorum'，或运行：",
+  "address-waits-for-fencing.text": "地址 {id} 会等待丢失节点的隔离",
   "demote-stops-clone.effect": "一次降级失败也会停止健康的实例。",
   "demote-stops-clone.next": "请将降级操作的 on-fail 设为 stop 以外的值。",
   "demote-stops-clone.text": "{id} 的降级操作设置了 on-fail=stop",

@@ -27,6 +27,13 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "spared.unproven": "{why}；不会重启，因为此检查从未通过",
   "spared.all-fail": "{why}；所有实例都失败时不会重启",
   "spared.followed": "{why}；故障随地址而来，原因很可能是负载，因此地址不再迁移",
+  "address-awaited.silent":
+    "已无人应答 {resource}，因此 {node} 在隔离之前接管它。询问持续了 {seconds} 秒（{why}）",
+  "address-awaited.fenced": "{node} 在启动 {resource} 之前等待隔离 {seconds} 秒（{why}）",
+  "address-awaited.declined": "{node} 不启动 {resource}：{seconds} 秒后成员已变化或已超时（{why}）",
+  "address-awaited.unanswered": "所有询问均无应答",
+  "address-awaited.answered": "丢失的节点或 ARP 代理仍在应答该地址",
+  "address-awaited.cannot-ask": "本节点无法在该地址的网络上询问",
   "service-killed":
     "{node} 上的 {resource} 在 {seconds} 秒后仍未停止，已被强制结束，因为停止超时会导致节点被隔离",
   "health-check-failed": "健康检查失败：{why}",

@@ -13,6 +13,8 @@ export const ENGLISH_EXPLANATIONS = {
   "explain.already-there": "it already runs there, and no other node has a higher score",
   "explain.and-then": "and then {step}",
   "explain.attribute-is": "node attribute {name} is {text}",
+  "explain.awaits-silence":
+    "it moves as soon as nobody answers for it on its network, or else when {node} has been fenced",
   "explain.awaits-fencing": "{node} has to be fenced first",
   "explain.bans-everywhere": "{failure}, which bans it from all nodes",
   "explain.bans-from-node": "{failure}, which bans it from this node",

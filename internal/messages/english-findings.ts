@@ -124,6 +124,17 @@ export const ENGLISH_FINDINGS = {
     "Delete these resources, or add fencing; see 'muster help two-nodes'.",
   "data-without-fencing.text":
     "The cluster is stateless and has no fencing, but {ids} can have data",
+  "data-with-short-token.effect":
+    "A short pause of a node or a switch then stops these services, or gets their nodes fenced.",
+  "data-with-short-token.next":
+    "Go back to the default, with which an address without data still moves after about 8 s:",
+  "data-with-short-token.text":
+    "A silent node counts as lost after only {seconds} s, although {ids} can have data",
+  "address-waits-for-fencing.effect":
+    "After the loss of its node, clients wait 20 s or more, where about 8 s would do.",
+  "address-waits-for-fencing.next":
+    "If its service keeps no data, let it move as soon as its node no longer answers for it. Add 'requires: quorum' to its meta attributes in your file, or run this:",
+  "address-waits-for-fencing.text": "The address {id} waits for the fencing of a lost node",
   "demote-stops-clone.effect": "One failed demotion stops the healthy instances too.",
   "demote-stops-clone.next": "Set on-fail of the demote operation to a value other than stop.",
   "demote-stops-clone.text": "{id} has on-fail=stop for its demotion",

@@ -30,6 +30,15 @@ export const ENGLISH_HEALTH = {
   "spared.all-fail": "{why}; it will not be restarted while all instances fail",
   "spared.followed":
     "{why}; the fault came with the address, so the load is the likely cause, and the address stays",
+  "address-awaited.silent":
+    "{node} takes over {resource} before the fencing, because nobody answers for it any more. It has asked for {seconds} s ({why})",
+  "address-awaited.fenced":
+    "{node} has waited {seconds} s for the fencing before it starts {resource} ({why})",
+  "address-awaited.declined":
+    "{node} does not start {resource}: after {seconds} s, the members have changed or the time is up ({why})",
+  "address-awaited.unanswered": "no question was answered",
+  "address-awaited.answered": "the lost node, or a proxy for ARP, still answered for the address",
+  "address-awaited.cannot-ask": "this node could not ask on the address's network",
   "service-killed":
     "{resource} on {node} was killed, because it had not stopped after {seconds} s, and a stop that times out gets the node fenced",
   "health-check-failed": "The health check failed: {why}",

@@ -210,6 +210,7 @@ export class Membership {
       waiting.lost(node.name);
       effects.toController({ type: "left", node, nodeDown, members: this.nodes() });
     }
+    this.#parts.takeovers.announce();
     if (!group.synced) return;
     this.#tellAdapters();
     const dcLeft = !this.nodes().some((node) => node.name === leadership.dcName);
@@ -269,6 +270,7 @@ export class Membership {
     inbox.configurationChanged();
     if (!first) {
       this.#giveWay();
+      this.#parts.takeovers.giveWay();
       this.#resumeConnections();
     }
     if (group.outvoted)

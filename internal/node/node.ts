@@ -246,6 +246,8 @@ export class Node {
         return membership.quorumSeen();
       case "health":
         return this.#parts.health.review();
+      case "takeovers":
+        return this.#parts.takeovers.review();
       case "load":
         return this.#parts.jobLimits.measure();
       case "watchers":

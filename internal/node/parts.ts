@@ -7,6 +7,7 @@ import { ExecutorAdapter } from "./adapters/executor.ts";
 import { FencerAdapter } from "./adapters/fencer.ts";
 import { HealthAdapter } from "./adapters/health.ts";
 import { remoteLinks } from "./adapters/remotes.ts";
+import { Takeovers } from "./adapters/takeovers.ts";
 import { Alerts } from "./alerts/alerts.ts";
 import { IncidentAlerts } from "./alerts/incidents.ts";
 import { Complaints } from "./complaints.ts";
@@ -64,6 +65,7 @@ export class Parts {
   readonly fencer: FencerAdapter;
   readonly attributes: AttributesAdapter;
   readonly health = new HealthAdapter(this);
+  readonly takeovers = new Takeovers(this);
   readonly remotes: RemoteLinks;
   readonly alerts: Alerts;
   readonly sharedCheck = new SharedCheck(this);

@@ -2,7 +2,7 @@ import type { Instant, TimeZone } from "../base/mod.ts";
 import type { ClusterEvent } from "../events/mod.ts";
 import type { AgentId, RunOutcome, ServiceNews, ServiceStep } from "../executor/mod.ts";
 import type { FenceAgentInfo } from "../fencer/mod.ts";
-import type { Report, Watch } from "../health/mod.ts";
+import type { Report, Vacancy, Watch } from "../health/mod.ts";
 import type { LogLevel, RingContact, RingEvent, Silence } from "../ports/mod.ts";
 import type { ClusterReport, DiskStatus, WatchdogProof } from "../sbd/mod.ts";
 import type { Look } from "../scheduler/mod.ts";
@@ -130,7 +130,7 @@ export type NodeEffect =
       timeoutMs: number;
     }
   /** Begin to repeat a check, change it, or with null end it. */
-  | { type: "health-watch"; id: number; watch: Watch | null }
+  | { type: "health-watch"; id: number; watch: Watch | Vacancy | null }
   /** Put these on disk, for the option `passedChecks` of the next engine. Nothing waits for it. */
   | { type: "store-passed-checks"; checks: string[] }
   /** Repeat `muster check` in a process of its own, if that is due. Nothing waits for it. */

@@ -16,6 +16,7 @@ const TOPICS: [EventKind, ClusterEvent["kind"][]][] = [
   [
     "fencing",
     [
+      "address-awaited",
       "fencing-decided",
       "fencing-initiated",
       "fencing-requested",

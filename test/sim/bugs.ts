@@ -4,6 +4,7 @@
  * README.md here has the list.
  */
 
+import { ADDRESS_BUGS } from "./address-bugs.ts";
 import { type Bug, hunt } from "./hunt.ts";
 import { LEASE_BUGS } from "./lease-bugs.ts";
 import { OVERLAP_BUGS } from "./overlap-bugs.ts";
@@ -14,6 +15,7 @@ export const BUGS: readonly Bug[] = [
   ...RING_BUGS,
   ...WORK_BUGS,
   ...LEASE_BUGS,
+  ...ADDRESS_BUGS,
   ...OVERLAP_BUGS,
   {
     name: "lease-outlasts-the-arbitrator",

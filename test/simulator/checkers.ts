@@ -2,6 +2,7 @@ import { localTime, Ocf, withoutInstance } from "../../internal/base/mod.ts";
 import { cibVersion } from "../../internal/cib/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
+import { watchAddress } from "./address-watch.ts";
 import type { Administrator } from "./administrator.ts";
 import { PeerViews } from "./agents/peer-views.ts";
 import type { SimulatedCluster } from "./cluster.ts";
@@ -81,6 +82,7 @@ export class Checkers {
       new ResetWatch(cluster, fail).watch();
       watchFencings(cluster, fail);
     }
+    for (const address of cluster.world.earlyAddresses) watchAddress(cluster, address, fail);
     cluster.onCleanup = (resource, node) => this.#failCounts.cleared(resource, node);
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onLeft.push((machine) => this.#left(machine));
@@ -178,7 +180,7 @@ export class Checkers {
   #start(node: string, resource: string, atMs: number): void {
     this.#quorum.started(node, resource, atMs);
     const { world } = this.#cluster;
-    if (world.clones.has(withoutInstance(resource))) return;
+    if (world.clones.has(withoutInstance(resource)) || world.earlyAddresses.has(resource)) return;
     for (const active of world.where(resource)) {
       if (active === node || this.#excused(resource, active, node)) continue;
       this.fail(`${resource} starts on ${node}, is active on ${active}`);

@@ -8,6 +8,7 @@ import type {
 } from "../../internal/node/mod.ts";
 import { IDLE_NOTE } from "../../internal/node/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
+import { answersFor } from "./address-watch.ts";
 import { Devices } from "./devices.ts";
 import { EventQueue } from "./event-queue.ts";
 import { Machine, type MachineContext } from "./machine.ts";
@@ -172,6 +173,8 @@ export class SimulatedCluster {
         this.schedulerRuns += 1;
         this.lastDecision = { atMs: queue.nowMs, clockMs };
       },
+      isAnswered: (resource) =>
+        world.clients.hasProxyArp || this.machines.some((each) => answersFor(this, each, resource)),
       log: (who, kind, text) => this.note(who, kind, text),
       recorded: (event) => {
         for (const tell of this.onEvent) tell(event);

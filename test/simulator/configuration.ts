@@ -77,6 +77,17 @@ const SITE =
   ) +
   "</group>";
 
+/** The address of a service that runs on all nodes. It does not wait for fencing. */
+export const FRONT = "front";
+
+export function earlyAddress(id: string, ip: string): string {
+  return (
+    `<primitive id="${id}" class="ocf" provider="heartbeat" type="IPaddr2">` +
+    `<instance_attributes id="${id}-ip">${nvpair(`${id}-ip`, "ip", ip)}</instance_attributes>` +
+    `${meta(id, { "follow-network": "true", requires: "quorum" })}</primitive>`
+  );
+}
+
 /** These stop nothing, but decide which operations may overlap. */
 const WEAK_TIES = [
   '<rsc_order id="o4" first="p-clone" first-action="promote" then="u2" then-action="start" kind="Optional"/>',
@@ -132,7 +143,8 @@ export function randomConfiguration(
       ? fenceDevices(nodes, disks === undefined ? "fence_sim" : "fence_sbd")
       : primitive(APP, monitor(APP, "10s") + timeouts(APP, "60s"), meta(APP, STICKY)) +
         primitive(SLOW, monitor(SLOW) + timeouts(SLOW, "5min")) +
-        SITE;
+        SITE +
+        earlyAddress(FRONT, "192.0.2.81");
   const patient: Record<string, string> = sometimes()
     ? { "migration-threshold": "2", "failure-timeout": "60s" }
     : {};
@@ -172,6 +184,8 @@ export function randomConfiguration(
   const migrates = meta("d2", { "allow-migrate": String(canMigrate) });
   const stickiness = sometimes() ? STICKY : {};
   if (init !== undefined && sometimes()) rules.push('<rsc_order id="o3" first="u1" then="d3"/>');
+  if (init !== undefined)
+    rules.push(`<rsc_colocation id="c4" rsc="${FRONT}" with-rsc="c-clone" score="INFINITY"/>`);
   if (init !== undefined && nodes.length > 2 && sometimes()) rules.push(votingNode(random, nodes));
   if (independent === true) {
     if (init === undefined) options["independent-recovery"] = "true";

@@ -56,6 +56,8 @@ export interface MachineContext {
   left(machine: Machine): void;
   /** A machine's engine ended, and is not started again. */
   gaveUp(machine: Machine): void;
+  /** Whether some machine answers for this resource's address on the clients' network. */
+  isAnswered(resource: string): boolean;
   /** A line of the log: who says it, of what kind, and what. */
   log(who: string, kind: string, text: string): void;
   /** An engine has recorded an event. */
@@ -144,6 +146,8 @@ export class Machine {
   usesDlm = false;
   /** For so long its clocks have stood still, in all. */
   suspendedMs = 0;
+  /** Until when they last stood still. */
+  suspendedUntilMs = -Infinity;
 
   constructor(nodeId: number, name: string, context: MachineContext, disk = EMPTY_CIB) {
     this.disk = new SimulatedDisk(context.queue, context.random, tree(disk), tree(EMPTY_CIB));
@@ -212,6 +216,7 @@ export class Machine {
     this.diedMs = null;
     this.#running = false;
     this.#paused = null;
+    this.suspendedUntilMs = -Infinity;
     this.#stopEngine();
     for (const cancel of this.agents) cancel();
     this.agents.clear();
@@ -241,9 +246,13 @@ export class Machine {
 
   /** A pause by the hypervisor, in which the machine's clocks and its watchdog stand still too. */
   suspend(forMs: number): void {
+    if (!this.powered || this.paused) return;
+    const { lives } = this;
     this.pause();
     this.#cancelWatchdog();
+    this.suspendedUntilMs = this.#context.queue.nowMs + forMs;
     this.#context.queue.after(forMs, () => {
+      if (this.lives !== lives) return;
       this.suspendedMs += forMs;
       this.#bootMs += forMs;
       this.#context.ring.setClockBack?.(this.nodeId, forMs);
@@ -253,7 +262,7 @@ export class Machine {
   }
 
   resume(): void {
-    if (this.#paused === null) return;
+    if (this.#paused === null || this.#context.queue.nowMs < this.suspendedUntilMs) return;
     const waiting = this.#paused;
     this.#paused = null;
     this.resumedMs = this.#context.queue.nowMs;

@@ -7,6 +7,7 @@ import {
   BLOCKING,
   CLONES,
   type Configuration,
+  FRONT,
   NIGHTLY,
   RESOURCES,
   randomConfiguration,
@@ -181,6 +182,7 @@ class Run {
     const own = { ...head, endMs: 0, steps };
     this.#script = options.script ?? own;
     for (const clone of CLONES) this.#cluster.world.clones.add(clone);
+    if (init) this.#cluster.world.earlyAddresses.add(FRONT);
     this.#tellDeeds();
     this.#checkers = new Checkers(this.#cluster);
     this.#unrest = new Unrest(this.#cluster, (text) => this.#checkers.fail(text));
@@ -316,7 +318,7 @@ class Run {
         ...RESOURCES,
         BLOCKING,
         NIGHTLY,
-        ...(cluster.isOfInit ? [APP, SLOW, "address", "web"] : ["fence"]),
+        ...(cluster.isOfInit ? [APP, SLOW, FRONT, "address", "web"] : ["fence"]),
       ]) {
         for (const { name } of cluster.machines) this.#admin.cleanup(resource, name);
       }

@@ -90,6 +90,8 @@ export class World {
   readonly violations: string[] = [];
   /** Resources that may be active on many nodes, without instance numbers. */
   readonly clones = new Set<string>();
+  /** Addresses that may start while a silent node still has them: `address-watch.ts` judges those. */
+  readonly earlyAddresses = new Set<string>();
   /** Fence agents print what {@link AgentScript.babbles} does. */
   devicesBabble = false;
   /** A changed parameter reloads a service, and does not restart it. */
@@ -117,6 +119,10 @@ export class World {
     const suffix = `/${resource}`;
     const keys = [...this.#active.keys()].filter((key) => key.endsWith(suffix));
     return keys.map((key) => key.slice(0, -suffix.length)).sort();
+  }
+
+  runs(node: string, resource: string): boolean {
+    return this.#active.has(`${node}/${resource}`);
   }
 
   isPromoted(node: string, resource: string): boolean {
@@ -285,7 +291,7 @@ export class World {
   }
 
   #check(resource: string, nowMs: number): void {
-    if (this.deceived.has(resource)) return;
+    if (this.deceived.has(resource) || this.earlyAddresses.has(resource)) return;
     if (this.clones.has(withoutInstance(resource))) return;
     const nodes = this.where(resource).filter((node) => !this.undead.has(node));
     if (nodes.length > 1) {

@@ -62,8 +62,21 @@ test("a stateless pair notices a loss quickly, serves alone, and is told the pri
   );
   expect(fencingNotes(pair, machines())[0]).toContain("BOTH hold each address");
   expect(readWishes(parseWords(["a", "b"], OPTIONS), () => "stateless")).toEqual(pair);
-  for (const line of [`${THREE} --stateless`, "a b --arbitrator c --stateless"])
-    expect([...wishProblems(wishesOf(line))].join()).toContain("is for two machines");
+});
+
+test.each([`${THREE} --stateless`, "a b --arbitrator c --stateless"])(
+  "'%s' fences by watchdog, notices a loss quickly, and refuses data",
+  (line) => {
+    const wishes = wishesOf(line);
+    expect([...wishProblems(wishes)]).toEqual([]);
+    expect(stepsOf(wishes, machines(), "blank").map(stepLine).join()).toMatch(
+      /totem token=1000 token_coefficient=0,.*sbd enable.*watchdog-lease=true stateless=true/,
+    );
+  },
+);
+
+test("a pair without a third vote is told of --stateless", () => {
+  expect([...wishProblems(wishesOf("a b"))].join()).toContain("--stateless");
 });
 
 test("softdog is loaded where it is needed, and its limits are said", () => {

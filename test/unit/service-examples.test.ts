@@ -160,8 +160,8 @@ test.each([
   ["unit=shop data=none address-first=yes", "needs an address"],
   [`unit=shop data=none ${ONE} address-first=maybe`, "'yes' or 'no'"],
   ["unit=shop data=none directory=/a", "does not take directory"],
-  [`unit=shop ${DISK} ${ONE} failover=fast`, "can run a service twice"],
-  ["unit=shop.timer data=none failover=fast", "can run a service twice"],
+  [`unit=shop ${DISK} ${ONE} failover=fast`, "only for a service with an address and data=none"],
+  ["unit=shop.timer data=none failover=fast", "only for a service with an address and data=none"],
   ["unit=shop data=none address=10.0.0.256", "is not an address"],
   ["unit=shop data=none address=10.0.0.1/33", "is not an address"],
 ])("%s is refused", (line, said) => {
@@ -223,4 +223,14 @@ test("a slow database and a rebooting NFS server have time before a node is fenc
   const stops = (line: string) => build(line).text.match(/(?<=name: stop, timeout: )\d+/g);
   expect(stops(`unit=mariadb ${DISK}`)).toEqual(["960"]);
   expect(stops(`unit=shop ${NFS}`)).toEqual(["600", "100"]);
+});
+
+test.each([
+  [`unit=shop data=none ${ONE}`, 1],
+  [`unit=shop data=none ${ONE} failover=fast`, 1],
+  [`unit=shop data=none ${ONE} failover=safe`, 0],
+  [`unit=shop data=none ${ONE} address-first=yes`, 0],
+  [`unit=shop ${DISK} ${ONE}`, 0],
+])("of %s, %d resources do not wait for fencing", (line, count) => {
+  expect(build(line).text.match(/^[^#\n]*requires: quorum/gm) ?? []).toHaveLength(count);
 });

@@ -1,6 +1,6 @@
 /** The known limits whose setup shows in the configuration. Others are checked beside their subject. */
 
-import { followedAddressOf } from "../../cib/mod.ts";
+import { earlyAddressOf } from "../../cib/mod.ts";
 import { onlyBlocksDisks } from "../../fencer/mod.ts";
 import { type Message, nameList, say } from "../../messages/mod.ts";
 import { isSbdAgent } from "../../sbd/mod.ts";
@@ -29,14 +29,11 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
           !resource.needsFencing &&
           !resource.fenceDevice &&
           !resource.isConnection &&
-          !resource.top().isClone,
+          !resource.top().isClone &&
+          earlyAddressOf(resource.xml) === null,
       ).map((found) => ({
         ...found,
         command: ["resource", "meta", found.subject!, "requires=fencing"],
-        // This is the choice failover=fast of the examples, and an address has no data to lose.
-        ...(cluster.services.some(
-          ({ id, resource }) => id === found.subject && followedAddressOf(resource.xml),
-        ) && { severity: "notice" as const }),
       })),
   },
   {

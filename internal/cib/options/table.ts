@@ -151,10 +151,10 @@ export const CLUSTER_OPTIONS = [
     name: "stateless",
     ...no,
     own: true,
-    short: "Fencing is off by choice, and the cluster runs nothing that has data",
+    short: "The cluster runs nothing that has data",
     long:
-      "It has an effect only while stonith-enabled is false. If a service runs twice after a split, the copy " +
-      "that has served the clients goes on, and only the other one is stopped. Pacemaker lacks this option.",
+      "It has an effect only while stonith-enabled is false, or with watchdog-lease. Without fencing, if a service runs twice after a " +
+      "split, the copy that has served the clients goes on, and only the other one is stopped. Pacemaker lacks this option.",
   },
   {
     name: "stonith-action",

@@ -1,7 +1,14 @@
 /** What applying a file would change, and what the cluster would then do. */
 
 import { err, Limits, ok, type Result, shell } from "../../base/mod.ts";
-import { applyStopsIn, sameElement, upgradeCib, usualNvpairs, validateCib } from "../../cib/mod.ts";
+import {
+  applyStopsIn,
+  propertiesOf,
+  sameElement,
+  upgradeCib,
+  usualNvpairs,
+  validateCib,
+} from "../../cib/mod.ts";
 import { costsData, type Forecast } from "../../forecast/mod.ts";
 import { english } from "../../messages/mod.ts";
 import type { PcsEnvironment } from "../../pcs/mod.ts";
@@ -266,8 +273,16 @@ async function tryOut(
   }
   const withData = newUnfencedData(draft.base, draft.cib, localNow(env));
   if (withData.length > 0) {
-    const cause = `This cluster is stateless: it has no fencing, so both nodes would run ${withData.join(", ")} after a split, and damage the data.`;
-    const way = "A service with data needs fencing; 'muster help two-nodes' tells how to add it.";
+    const ids = withData.join(", ");
+    const [cause, way] = propertiesOf({ cib: draft.cib, nowMs: env.nowMs }).get("stonith-enabled")
+      ? [
+          `This cluster is stateless: it gives a silent node up after about 2 s, so a hiccup of the network would stop ${ids} or reset its node.`,
+          "A service with data needs the usual timers; 'muster help haproxy' tells how to get them.",
+        ]
+      : [
+          `This cluster is stateless: it has no fencing, so both nodes would run ${ids} after a split, and damage the data.`,
+          "A service with data needs fencing; 'muster help two-nodes' tells how to add it.",
+        ];
     return { ...trial, refusal: { kind: "failed", cause, next: `${next} ${way}` } };
   }
   // No time passes on a copy.

@@ -41,14 +41,18 @@ export function serviceExample(words: Words, wishes: Wishes, site: ExampleSite):
   const checks = checksOf(wishes.check, names.length);
   const units = names.map((name, at) => ({
     id: ids[at]!,
-    lines: unit(ids[at]!, name, checks[at], wishes.isFast, intervalOf(checks[at])),
+    lines: unit(ids[at]!, name, checks[at], intervalOf(checks[at])),
   }));
-  const addresses = addressParts(wishes, (at) => id(at === 0 ? "-address" : `-address-${at + 1}`));
+  const isFirst = isAddressFirst(words, wishes);
+  const isOnAll = !isFirst && data === "none" && runsOnAllNodes(names, wishes);
+  const addresses = addressParts(wishes, isOnAll, (at) =>
+    id(at === 0 ? "-address" : `-address-${at + 1}`),
+  );
   const group = { group: id("-group"), addresses: id("-addresses") };
   const mounts = mountsOf(id(""), words);
   let layout: Layout;
-  if (isAddressFirst(words, wishes)) layout = afterAddresses(group.group, mounts, addresses, units);
-  else if (data === "none" && runsOnAllNodes(names, wishes)) {
+  if (isFirst) layout = afterAddresses(group.group, mounts, addresses, units);
+  else if (isOnAll) {
     const [lines] = onOneNode(group, units, []).resources;
     layout = onAllNodes({ clone: id("-clone"), tag: id("-addresses") }, lines!, addresses);
   } else layout = onOneNode(group, [...mounts, ...units], addresses);
@@ -102,13 +106,13 @@ function runsOnAllNodes(units: string[], { addresses }: Wishes): boolean {
  * A check that names the floating address shows that the service listens only there, and so cannot start without it.
  * With failover=fast, it runs on all nodes, and must be able to bind an address that its node lacks.
  */
-function isAddressFirst(words: Words, { addresses, check, isFast }: Wishes): boolean {
+function isAddressFirst(words: Words, { addresses, check, failover }: Wishes): boolean {
   const own = addresses.map(({ ip }) => canonicalAddress(ip));
   const isNamed = checksOf(check, listOf(words.get("unit")).length).some((each = "") => {
     const target = parseCheckTarget(each);
     return target.ok && "host" in target.value && own.includes(canonicalAddress(target.value.host));
   });
-  return parseBoolean(words.get("address-first") ?? "") ?? (isNamed && !isFast);
+  return parseBoolean(words.get("address-first") ?? "") ?? (isNamed && failover !== "fast");
 }
 
 function mistakeIn(words: Words, wishes: Wishes): string | null {
@@ -126,19 +130,20 @@ function mistakeIn(words: Words, wishes: Wishes): string | null {
     return "there are more checks than units; give one for each unit, in the same order";
   if (first !== undefined && parseBoolean(first) === null)
     return `address-first is 'yes' or 'no', not '${first}'`;
-  if (isAddressFirst(words, wishes) && (wishes.addresses.length === 0 || wishes.isFast))
+  const isFast = wishes.failover === "fast";
+  if (isAddressFirst(words, wishes) && (wishes.addresses.length === 0 || isFast))
     return "address-first=yes needs an address, and does not go with failover=fast";
-  if (wishes.isFast && !(data === "none" && runsOnAllNodes(names, wishes)))
-    return "failover=fast can run a service twice, so it is only for one with an address and data=none";
+  if (isFast && !(data === "none" && runsOnAllNodes(names, wishes)))
+    return "failover=fast is only for a service with an address and data=none, and is the default there";
   return storageMistake(words, data);
 }
 
 export function haproxyExample(_: Words, wishes: Wishes): Result<Example> {
   const id = (name: string): string => prefixed(wishes, name);
-  const addresses = addressParts(orSamples(wishes, 80, 81, 82), (at) =>
+  const addresses = addressParts(orSamples(wishes, 80, 81, 82), true, (at) =>
     id(`address-${["web", "api", "admin"][at] ?? at + 1}`),
   );
-  const proxy = unit(id("haproxy"), "haproxy", wishes.check, wishes.isFast);
+  const proxy = unit(id("haproxy"), "haproxy", wishes.check);
   const about = [
     "haproxy runs on every node. The addresses are spread over the nodes where it is healthy.",
     "haproxy must be able to bind an address that its node lacks: set net.ipv4.ip_nonlocal_bind=1.",
@@ -199,8 +204,16 @@ function prefixed({ prefix }: Wishes, id: string): string {
   return prefix === undefined ? id : `${prefix}-${id}`;
 }
 
-function addressParts({ addresses, isFast }: Wishes, idOf: (at: number) => string): Part[] {
-  const meta = { ...FOLLOWS_NETWORK, ...(isFast && { requires: "quorum" }) };
+/** `isOnAll`: their service runs on all nodes and has no data, so they need not wait for a fencing. */
+function addressParts(
+  { addresses, failover }: Wishes,
+  isOnAll: boolean,
+  idOf: (at: number) => string,
+): Part[] {
+  const meta = {
+    ...FOLLOWS_NETWORK,
+    ...(isOnAll && failover !== "safe" && { requires: "quorum" }),
+  };
   return addresses.map((each, at) => ({ id: idOf(at), lines: address(idOf(at), each, meta) }));
 }
 

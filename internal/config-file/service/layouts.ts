@@ -36,6 +36,7 @@ export function onAllNodes(
       block(clone, "meta: {interleave: true}", block("clone", unit)),
       [
         "# The addresses spread over the nodes, and each leaves a node that fails the check or has lost its network.",
+        "# With requires: quorum, one moves before a lost node is fenced, as soon as that node no longer answers for it.",
         ...addresses.flatMap(({ lines }) => lines),
       ],
     ],

@@ -56,7 +56,6 @@ export function unit(
   id: string,
   name: string,
   check: string | undefined,
-  isFast: boolean,
   interval?: string,
 ): Lines {
   const isTimer = /\.(timer|path)$/.test(name);
@@ -78,9 +77,7 @@ export function unit(
       "meta",
       isTimer && check === undefined ? [] : health,
       "# At its third failure on a node, it leaves that node if another one can run it.",
-      Object.entries({ ...LIMITS, ...expiry, ...(isFast && { requires: "quorum" }) }).map((pair) =>
-        pair.join(": "),
-      ),
+      Object.entries({ ...LIMITS, ...expiry }).map((pair) => pair.join(": ")),
     ),
     block(
       "operations",

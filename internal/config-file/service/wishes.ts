@@ -18,8 +18,11 @@ export interface Wishes {
   /** Is put before each id, for a second service of this kind. */
   prefix: string | undefined;
   check: string | undefined;
-  /** The resources start on another node before a lost one is fenced. */
-  isFast: boolean;
+  /**
+   * Only earlier releases have these words in their manual. `fast` asks for what is now the default, and so for a service
+   * that can have it. With `safe`, the addresses wait for the fencing.
+   */
+  failover: "fast" | "safe" | undefined;
 }
 
 export function readWishes(words: Words): Result<Wishes> {
@@ -32,18 +35,16 @@ export function readWishes(words: Words): Result<Wishes> {
       );
     addresses.push(address);
   }
-  const [prefix, check, failover = "safe"] = ["prefix", "check", "failover"].map((key) =>
-    words.get(key),
-  );
+  const [prefix, check, failover] = ["prefix", "check", "failover"].map((key) => words.get(key));
   if (prefix !== undefined && !/^[a-z_][\w.-]*$/i.test(prefix))
     return err("a prefix begins with a letter, and has only letters, digits, '-', '_' and '.'");
   for (const each of checksOf(check, listOf(words.get("unit")).length)) {
     const target = each === undefined ? null : parseCheckTarget(each);
     if (target?.ok === false) return err(`the check ${target.error}`);
   }
-  if (failover !== "safe" && failover !== "fast")
+  if (failover !== undefined && failover !== "safe" && failover !== "fast")
     return err(`failover is 'safe' or 'fast', not '${failover}'`);
-  return ok({ addresses, prefix, check, isFast: failover === "fast" });
+  return ok({ addresses, prefix, check, failover });
 }
 
 export function listOf(text: string | undefined): string[] {

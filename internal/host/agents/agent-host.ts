@@ -1,5 +1,5 @@
 import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
-import type { Report, Watch } from "../../health/mod.ts";
+import type { Report, Vacancy, Watch } from "../../health/mod.ts";
 import type { NodeEffect } from "../../node/mod.ts";
 import type { Cancel } from "../../ports/mod.ts";
 
@@ -19,7 +19,7 @@ export interface AgentHost {
   /** Returns the function that begins, changes and ends health checks. */
   watchHealth?(
     onReport: (id: number, report: Report) => void,
-  ): (id: number, watch: Watch | null) => void;
+  ): (id: number, watch: Watch | Vacancy | null) => void;
   /** The daemon ends. */
   close(): Promise<void>;
 }

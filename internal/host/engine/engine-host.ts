@@ -1,6 +1,6 @@
 import { hostname } from "node:os";
 import { ExitCode, type LocalTime, localTime } from "../../base/mod.ts";
-import type { Watch } from "../../health/mod.ts";
+import type { Vacancy, Watch } from "../../health/mod.ts";
 import {
   beginLife,
   type Found,
@@ -103,7 +103,7 @@ export class EngineHost {
   readonly #pulse: RingPulse;
   #scheduler: SchedulerPort;
   readonly #local: LocalEffects;
-  readonly #watchHealth: ((id: number, watch: Watch | null) => void) | undefined;
+  readonly #watchHealth: ((id: number, watch: Watch | Vacancy | null) => void) | undefined;
   #unsent: Uint8Array[] = [];
   #sending = false;
   #resolve: (code: number) => void = () => {};

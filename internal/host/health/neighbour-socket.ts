@@ -10,6 +10,7 @@ const [ICMP, ICMPV6, SOL_RAW] = [1, 58, 255];
 const ICMP_FILTER = 1;
 /** Level and name of these options. */
 const UNICAST_HOPS = [41, 16] as const;
+const MULTICAST_HOPS = [41, 18] as const;
 const BIND_TO_DEVICE = [1, 25] as const;
 const LINK_ADDRESS_BYTES = 20;
 
@@ -23,6 +24,8 @@ const ECHO_ID = Buffer.from([0x6d, 0x75, 0, 1]);
 const ECHO_HEAD = Buffer.from([8, 0, 0x8a, 0x89]);
 const ECHO_HEAD_V6 = Buffer.from([128, 0, 0, 0]);
 const BROADCAST = Buffer.alloc(6, 0xff);
+/** ff02::1:ff00:0/104, the groups on which machines listen for questions about their IPv6 addresses. */
+const SOLICITED_GROUP = Buffer.from("ff0200000000000000000001ff", "hex");
 const MOST_PACKETS = 1_000;
 
 let libc: ReturnType<typeof openLibc> | null = null;
@@ -78,24 +81,31 @@ export class NeighbourSocket {
       filter[type >> 3]! ^= 1 << (type & 7);
     libc!.setsockopt(icmp, link.isV6 ? ICMPV6 : SOL_RAW, ICMP_FILTER, filter, filter.length);
     // Neighbours ignore a solicitation that may have crossed a router.
-    if (link.isV6) libc!.setsockopt(icmp, ...UNICAST_HOPS, new Int32Array([255]), 4);
-    else libc!.bind(neighbours, this.#linkAddress(BROADCAST), LINK_ADDRESS_BYTES);
+    for (const [level, name] of link.isV6 ? [UNICAST_HOPS, MULTICAST_HOPS] : [])
+      libc!.setsockopt(icmp, level, name, new Int32Array([255]), 4);
+    if (!link.isV6) libc!.bind(neighbours, this.#linkAddress(BROADCAST), LINK_ADDRESS_BYTES);
   }
 
-  ask(neighbour: string): void {
+  /** Asks the whole network, since an address that floats may have another holder by now. False if nothing was sent. */
+  askAll(address: string): boolean {
+    this.#macs.delete(address);
+    return this.ask(address, Buffer.concat([SOLICITED_GROUP, addressBytes(address).subarray(13)]));
+  }
+
+  ask(neighbour: string, group?: Uint8Array): boolean {
     const { isV6, address = "0.0.0.0" } = this.#link;
     const mac = Buffer.from(this.#link.mac.replaceAll(":", ""), "hex");
     const target = addressBytes(neighbour);
-    if (target.length !== (isV6 ? 16 : 4)) return;
+    if (target.length !== (isV6 ? 16 : 4)) return false;
     if (isV6)
       return send(
         this.#icmp,
         [SOLICITATION_HEAD, target, OWN_MAC_OPTION, mac],
-        this.#inetAddress(target),
+        this.#inetAddress(group ?? target),
       );
     const to = this.#linkAddress(this.#macs.get(neighbour) ?? BROADCAST);
     this.#macs.delete(neighbour);
-    send(
+    return send(
       this.#neighbours,
       [ARP_REQUEST_HEAD, mac, addressBytes(address), Buffer.alloc(6), target],
       to,
@@ -160,8 +170,7 @@ export class NeighbourSocket {
   }
 }
 
-/** A packet that cannot be sent gets no answer, which is all that matters here. */
-function send(fd: number, parts: Uint8Array[], to: Buffer): void {
+function send(fd: number, parts: Uint8Array[], to: Buffer): boolean {
   const packet = Buffer.concat(parts);
-  libc!.sendto(fd, packet, packet.length, 0, to, to.length);
+  return libc!.sendto(fd, packet, packet.length, 0, to, to.length) >= 0;
 }

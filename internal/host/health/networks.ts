@@ -97,7 +97,7 @@ export class Networks {
 }
 
 /** As IPaddr2 does, it takes the interface with the narrowest route to the address. `floating` may be on any node. */
-function placeOf(ip: string, named: string, floating: string[]): Place | null {
+export function placeOf(ip: string, named: string, floating: string[]): Place | null {
   const isV6 = ip.includes(":");
   const routes = readRoutes(isV6).filter(({ nic }) => nic === (named || nic));
   const assigned = assignedAddresses();
@@ -129,7 +129,7 @@ function placeOf(ip: string, named: string, floating: string[]): Place | null {
 }
 
 /** Empty if the interface is gone. One that is down has no `carrier` either. */
-function propertyOf(nic: string, name: string): string {
+export function propertyOf(nic: string, name: string): string {
   try {
     return readFileSync(`/sys/class/net/${nic}/${name}`, "latin1").trim();
   } catch (error) {

@@ -1,8 +1,16 @@
-import { type Attempt, type Report, Sampler, TICK_MS, type Watch } from "../../health/mod.ts";
+import {
+  type Attempt,
+  type Report,
+  Sampler,
+  TICK_MS,
+  type Vacancy,
+  type Watch,
+} from "../../health/mod.ts";
 import { Listeners } from "./listeners.ts";
 import { Networks } from "./networks.ts";
 import { runProgram } from "./program.ts";
 import { request } from "./request.ts";
+import { Vacancies } from "./vacancies.ts";
 
 /** Runs all checks of this node from one timer, in the agents' thread. The engine hears only of changes. */
 export class HealthWatcher {
@@ -11,15 +19,19 @@ export class HealthWatcher {
   readonly #samplers = new Map<number, Sampler>();
   readonly #networks = new Networks();
   readonly #listeners = new Listeners();
+  readonly #vacancies: Vacancies;
   #timer: Timer | undefined;
 
   constructor(tell: (id: number, report: Report) => void) {
     this.#tell = tell;
+    this.#vacancies = new Vacancies(tell);
   }
 
   /** Begins, changes or with null ends a watch. */
-  set(id: number, watch: Watch | null): void {
+  set(id: number, watch: Watch | Vacancy | null): void {
+    if (watch?.kind === "vacancy") return this.#vacancies.begin(id, watch);
     if (watch === null) {
+      this.#vacancies.end(id);
       this.#samplers.get(id)?.close();
       this.#samplers.delete(id);
       this.#watches.delete(id);
@@ -43,6 +55,7 @@ export class HealthWatcher {
 
   close(): void {
     for (const id of this.#watches.keys()) this.set(id, null);
+    this.#vacancies.close();
     this.#tick();
   }
 

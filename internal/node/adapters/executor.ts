@@ -10,6 +10,7 @@ import {
   cleanupOf,
   parseTransitionKey,
   readAction,
+  startsAddress,
 } from "../../controller/mod.ts";
 import {
   Executor,
@@ -174,7 +175,7 @@ export class ExecutorAdapter {
 
   /** Carries out an action of the DC, here or on a remote node that this node is connected to. */
   executeAction(sent: string, transitionKey: string): void {
-    const { effects, nowMs, options, remotes } = this.#parts;
+    const { effects, options, remotes } = this.#parts;
     const parsed = parseXml(sent);
     const xml = parsed.ok && this.deleted.restoreStop(parsed.value) ? printXml(parsed.value) : sent;
     const target = parsed.ok ? parsed.value.get("on_node") : null;
@@ -187,7 +188,10 @@ export class ExecutorAdapter {
       );
       effects.send({ kind: "acknowledge", transitionKey, ok: false });
     } else if (target === null || target === options.nodeName) {
-      this.apply(this.local.execute(xml, transitionKey, nowMs));
+      const carryOut = (): void =>
+        this.apply(this.local.execute(xml, transitionKey, this.#parts.nowMs));
+      const start = parsed.ok && addressStartIn(parsed.value);
+      if (!start || !this.#parts.takeovers.holds(start, transitionKey, carryOut)) carryOut();
     } else if (!remotes.execute(target, xml, transitionKey, notifies)) {
       effects.log("warning", `this node has no connection to remote node ${target}`);
       // Notifications cannot fail, and nothing orders them against the move of a connection.
@@ -244,4 +248,12 @@ export class ExecutorAdapter {
     for (const event of outcome.executor) effects.toExecutor(event);
     if (acknowledge !== null) effects.send({ kind: "acknowledge", ...acknowledge });
   }
+}
+
+function addressStartIn(element: Element): { resource: string; timeoutMs: number } | null {
+  if (element.get("operation") !== "start") return null;
+  const action = readAction(element);
+  return startsAddress(action)
+    ? { resource: action.resource!.id, timeoutMs: action.timeoutMs }
+    : null;
 }

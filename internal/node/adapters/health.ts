@@ -26,6 +26,7 @@ import {
   printReport,
   type Report,
   ServiceJudge,
+  type Vacancy,
   type Watch,
 } from "../../health/mod.ts";
 import { english, say } from "../../messages/mod.ts";
@@ -157,11 +158,18 @@ export class HealthAdapter {
   }
 
   /** If another node has had an address that this one keeps, some neighbours still send its packets there. */
-  stoppedOn(node: string, resource: string): void {
+  announce(resource: string): void {
     const check = this.#checks.get(reportAttribute("network", resource));
-    if (!check || node === this.#parts.options.nodeName || !this.#running.has(resource)) return;
+    if (!check || !this.#running.has(resource)) return;
     check.announcements += 1;
     this.#judge(check);
+  }
+
+  /** Has the host ask for an address, and gives the id under which it will report. */
+  watch(watch: Vacancy): number {
+    const id = ++this.#orders;
+    this.#parts.effects.emit({ type: "health-watch", id, watch });
+    return id;
   }
 
   #recordKill({ request, execTimeMs }: OperationResult): void {
@@ -185,7 +193,7 @@ export class HealthAdapter {
 
   sampled(id: number, report: Report): void {
     const check = this.#checks.values().find(({ order }) => order?.id === id);
-    if (check === undefined) return;
+    if (check === undefined) return this.#parts.takeovers.answered(id, report);
     check.judge.sampled(report, this.#parts.now);
     if (report.state === "passing") this.#tellExecutor(check, null);
     this.#judge(check);

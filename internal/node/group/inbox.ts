@@ -46,8 +46,10 @@ export class Inbox {
     const by = names.byId(from).name;
     const operation = result && operationEvent(result, requests);
     if (operation) effects.record(withOtherCopies(operation, applied.before));
-    if (operation?.task === "stop" && operation.phase === "ended")
-      this.#parts.health.stoppedOn(operation.node, operation.resource);
+    const isStop = operation?.task === "stop" && operation.phase === "ended";
+    if (isStop && operation.node !== this.#parts.options.nodeName)
+      this.#parts.health.announce(operation.resource);
+    if (reason === "fenced" || reason === "join") this.#parts.takeovers.announce();
     if (applied.changed) this.#recordChange(reason, applied);
     if (applied.changed) watchers.changed();
     if (reason === "client" && changesOnlyLock(applied)) return watchJobs(this.#parts);

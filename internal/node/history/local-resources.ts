@@ -39,6 +39,7 @@ import type { CutOffOperations } from "./cut-off.ts";
 import { failureId, LocalHistory } from "./local-history.ts";
 import { acknowledged, type LocalOutcome, nothing } from "./local-outcome.ts";
 import {
+  foundRecord,
   ORIGIN,
   pendingRecord,
   resultRecord,
@@ -98,6 +99,17 @@ export class LocalResources {
     const erasure = this.#history.erase(request.resource, []);
     const recorded = this.#settle({ ...found, request }, false);
     return { ...recorded, changes: [...erasure, ...recorded.changes] };
+  }
+
+  /** Makes a stray of a copy that the cluster has started itself. Only the next join tells the CIB. */
+  disown(resource: string, nowMs: number): void {
+    const started = this.#running.get(resource);
+    if (started === undefined || this.#awaited.on(resource)) return;
+    this.#callId += 1;
+    const probe = { action: "monitor", intervalMs: 0, callId: this.#callId };
+    const request = { ...started, ...probe, userData: this.#callId + OWN_PROBE };
+    this.#history.erase(resource, []);
+    this.#history.record(foundRecord(request, nowMs));
   }
 
   /** The transition keys of the operations that have yet to give a result. */

@@ -1,5 +1,6 @@
 /** Operations as the history tells of them. */
 
+import { Ocf } from "../../base/mod.ts";
 import { type OperationRecord, parseTransitionKey } from "../../controller/mod.ts";
 import { type OperationRequest, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
@@ -88,4 +89,14 @@ export function simulatedFailure(
 
 export function wentAsHoped({ request, status, rc }: OperationResult): boolean {
   return status === OpStatus.DONE && rc === (parseTransitionKey(request.userData)?.targetRc ?? 0);
+}
+
+/** A probe that was not made, since this node knows that the resource runs. */
+export function foundRecord(probe: OperationRequest, nowMs: number): OperationRecord {
+  return {
+    ...pendingRecord(probe, nowMs),
+    callId: probe.callId,
+    status: OpStatus.DONE,
+    rc: Ocf.ok,
+  };
 }

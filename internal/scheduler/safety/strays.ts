@@ -13,7 +13,8 @@ import { noteCopiesOfSplit } from "./serving-copy.ts";
 
 /** Takes the stray copies out of the nodes on which their resources count as active. */
 export function setStraysAside(ws: WorkingSet): void {
-  if (ws.config.stateless && ws.corrects.servingCopyGoesOn) noteCopiesOfSplit(ws);
+  if (ws.config.stateless && !ws.config.fencingEnabled && ws.corrects.servingCopyGoesOn)
+    noteCopiesOfSplit(ws);
   for (const [resource, nodes] of ws.strays) {
     if (!isStoppedAlone(resource, nodes)) ws.strays.delete(resource);
     else for (const node of nodes) removeActiveNode(resource, node);

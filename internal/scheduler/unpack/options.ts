@@ -26,7 +26,7 @@ function configOf(ws: WorkingSet): ClusterOptions {
     noQuorumPolicy: quorumPolicy(ws, fencingEnabled),
     symmetric: properties.get("symmetric-cluster"),
     fencingEnabled,
-    stateless: !fencingEnabled && properties.get("stateless"),
+    stateless: properties.get("stateless") && (!fencingEnabled || properties.get("watchdog-lease")),
     fencingAction: properties.get("stonith-action"),
     fencingTimeoutMs: properties.get("stonith-timeout"),
     startupFencing: fencingEnabled && properties.get("startup-fencing"),

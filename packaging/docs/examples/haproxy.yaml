@@ -23,18 +23,19 @@ resources:
           - {name: stop, timeout: 100s}
 
   # The addresses spread over the nodes, and each leaves a node that fails the check or has lost its network.
+  # With requires: quorum, one moves before a lost node is fenced, as soon as that node no longer answers for it.
   address-web:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.80, cidr_netmask: 24}
-    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min, requires: quorum}
   address-api:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.81, cidr_netmask: 24}
-    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min, requires: quorum}
   address-admin:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.82, cidr_netmask: 24}
-    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min, requires: quorum}
 
 tags:
   # A constraint on a tag is a constraint on each of its resources.

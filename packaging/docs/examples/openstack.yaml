@@ -79,12 +79,12 @@ resources:
   address-public:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.10, cidr_netmask: 24}
-    # An address leaves a node that has lost its network.
-    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
+    # An address leaves a node that has lost its network. It moves before a lost node is fenced, once that no longer answers for it.
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min, requires: quorum}
   address-internal:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.11, cidr_netmask: 24}
-    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min, requires: quorum}
 
   cinder-volume:
     agent: systemd:cinder-volume

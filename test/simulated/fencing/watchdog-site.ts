@@ -1,4 +1,5 @@
 /** A cluster of `muster init` with two services, for tests that strike it step by step. */
+import { watchAddress } from "../../simulator/address-watch.ts";
 import { Administrator } from "../../simulator/administrator.ts";
 import { whole } from "../../simulator/checkers.ts";
 import { SimulatedCluster } from "../../simulator/cluster.ts";
@@ -21,6 +22,8 @@ export interface SiteOptions {
   watchdogs: Watchdogs;
   watchdogMs?: number;
   properties?: Record<string, string>;
+  /** The ids of the addresses that will be added, and do not wait for fencing. */
+  earlyAddresses?: string[];
 }
 
 function cibOf({ watchdogs, properties }: SiteOptions): string {
@@ -55,6 +58,10 @@ export class WatchdogSite {
     });
     cluster.onReset.push(({ name }) => this.resets.push(name));
     watchFencings(cluster, (text) => cluster.wrong(text));
+    for (const id of options.earlyAddresses ?? []) {
+      cluster.world.earlyAddresses.add(id);
+      watchAddress(cluster, id, (text) => cluster.wrong(text));
+    }
     this.cluster = cluster;
     this.admin = new Administrator(cluster, cluster.random);
     this.repair();

@@ -1,9 +1,13 @@
+import { addressOf } from "../../../internal/cib/mod.ts";
 import {
+  AddressQuestions,
   type Attempt,
   Neighbours,
+  QUESTION_MS,
   type Report,
   Sampler,
   TICK_MS,
+  type Vacancy,
   type Watch,
 } from "../../../internal/health/mod.ts";
 import type { Machine, MachineContext } from "../machine.ts";
@@ -15,6 +19,10 @@ export class SimulatedChecks {
   readonly #context: MachineContext;
   readonly #tell: (id: number, report: Report) => void;
   readonly #watches = new Map<number, Watch>();
+  readonly #questions: AddressQuestions;
+  /** The ids of their watches, by address. */
+  readonly #vacancies = new Map<string, number>();
+  #isAsking = false;
 
   constructor(
     machine: Machine,
@@ -24,11 +32,35 @@ export class SimulatedChecks {
     this.#machine = machine;
     this.#context = context;
     this.#tell = tell;
+    const { clients } = context.world;
+    const answers: string[] = [];
+    const ask = (ip: string): boolean => {
+      if (clients.isConnected(machine.name) && context.isAnswered(this.#resourceOf(ip)))
+        answers.push(ip);
+      return !clients.unplugged.has(machine.name);
+    };
+    this.#questions = new AddressQuestions(
+      { ask, heard: () => new Set(answers.splice(0)) },
+      (ip, state) => {
+        const id = this.#vacancies.get(ip)!;
+        context.queue.after(1, () => tell(id, { state }));
+      },
+    );
   }
 
-  set(id: number, watch: Watch | null): void {
+  set(id: number, watch: Watch | Vacancy | null): void {
+    if (watch?.kind === "vacancy") return this.#ask(id, watch);
+    for (const [ip, each] of this.#vacancies)
+      if (each === id && this.#vacancies.delete(ip)) this.#questions.end(ip);
+    const before = this.#watches.get(id);
     const isNew = !this.#watches.delete(id);
     if (watch === null) return;
+    if (
+      watch.kind === "network" &&
+      before?.kind === "network" &&
+      watch.announcements !== before.announcements
+    )
+      this.#announce(watch.ip);
     this.#watches.set(id, watch);
     if (!isNew) return;
     const { queue, random } = this.#context;
@@ -45,6 +77,33 @@ export class SimulatedChecks {
 
   close(): void {
     this.#watches.clear();
+    this.#vacancies.clear();
+  }
+
+  #announce(ip: string): void {
+    const { name } = this.#machine;
+    const { world } = this.#context;
+    if (world.runs(name, this.#resourceOf(ip)))
+      for (const tell of world.clients.onAnnounced) tell(name);
+  }
+
+  #resourceOf(ip: string): string {
+    const primitives = this.#machine.node?.cib.descendants("primitive") ?? [];
+    return primitives.find((each) => addressOf(each)?.ip === ip)?.id ?? "";
+  }
+
+  #ask(id: number, { ip }: Vacancy): void {
+    this.#vacancies.set(ip, id);
+    this.#questions.begin(ip);
+    if (this.#isAsking) return;
+    const tick = (): void => {
+      this.#isAsking = this.#vacancies.size > 0;
+      if (!this.#isAsking) return;
+      if (!this.#machine.engine?.paused) this.#questions.tick();
+      this.#context.queue.after(QUESTION_MS, tick);
+    };
+    this.#isAsking = true;
+    this.#context.queue.after(20, tick);
   }
 
   #attempt(id: number): Attempt {

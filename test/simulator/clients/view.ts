@@ -19,6 +19,10 @@ export class ClientView {
   readonly cut = new Set<string>();
   readonly unplugged = new Set<string>();
   hasGateway = true;
+  /** A router answers for every address. */
+  hasProxyArp = false;
+  /** Told when a node announces an address that it has. */
+  readonly onAnnounced: ((node: string) => void)[] = [];
   /** A service answers with an error for this long after its start. */
   warmUpMs = 0;
   /** A broken service answers well for this long after its start. */

@@ -1,6 +1,6 @@
 /** The commands of scripts that take the arbitrator, or the order of a shutdown, into account. */
 import type { Machine } from "../machine.ts";
-import { type Command, machines, type Stage } from "../stage.ts";
+import { type Command, each, machines, type Stage, setting } from "../stage.ts";
 
 /** These groups reach neither each other, nor the other nodes, nor an arbitrator. */
 function separate({ cluster }: Stage, groups: Machine[][]): () => void {
@@ -45,4 +45,12 @@ export const WATCHDOG_COMMANDS: Readonly<Record<string, Command>> = {
     ),
   "split-off": (stage, names) => separate(stage, [machines(stage, names)]),
   halt,
+  suspend: (stage, [name = "", ...words]) =>
+    each((machine) => machine.suspend(setting(words, "takes") ?? 0))(stage, [name]),
+  "proxy-arp": ({ cluster: { world } }) => {
+    world.clients.hasProxyArp = true;
+    return () => {
+      world.clients.hasProxyArp = false;
+    };
+  },
 };

@@ -1,5 +1,5 @@
 /** What matters most to a cluster that fences by watchdog. */
-import { APP, RESOURCES, SLOW, UNITS } from "../configuration.ts";
+import { APP, FRONT, RESOURCES, SLOW, UNITS } from "../configuration.ts";
 import type { SeededRandom } from "../random.ts";
 import type { Draw, Drawn, Fault } from "../troubles.ts";
 
@@ -161,6 +161,26 @@ const restingServiceFails: Draw = (r) => [
   ["isolate all", 30_000, 5_000],
 ];
 
+/** The node with an address that does not wait for fencing is lost in some way, and may still answer for it. */
+const lostAddress: Draw = (r) => {
+  const [node, forMs] = [`holder:${FRONT}`, r.pick([r.between(7_000, 20_000), failoverMs(r)])];
+  const how = r.pick(["power-off", "pause", "pause-ring", "pause-engine", "isolate", "unplug"]);
+  const alsoRing: Drawn[] = how === "unplug" ? [[`isolate ${node}`, forMs]] : [];
+  const proxy: Drawn[] = r.between(0, 5) === 0 ? [["proxy-arp", forMs]] : [];
+  return [...proxy, [`${how} ${node}`, forMs], ...alsoRing];
+};
+
+/** The hypervisor stops a machine with its clocks, for less time than a fencing takes. */
+const suspended: Draw = (r, nodes) => {
+  const takesMs = r.between(1_000, 19_000);
+  return [
+    [
+      `suspend ${r.pick([`holder:${FRONT}`, `holder:${FRONT}`, ...nodes])} takes=${takesMs}`,
+      takesMs,
+    ],
+  ];
+};
+
 const DRAWS: Record<string, Draw> = {
   "power-cut": (r) => [[`power-off ${HOLDER}`, failoverMs(r)]],
   "cut-off": (r, nodes) => [[`isolate ${r.pick([HOLDER, ...nodes])}`, failoverMs(r)]],
@@ -180,6 +200,8 @@ const DRAWS: Record<string, Draw> = {
     [`cut-one-way ${shuffled(r, nodes).slice(0, 2).join(" ")}`, r.between(5_000, 100_000)],
   ],
   "lost-primary": (r) => [lostPrimary(r)],
+  "lost-address": lostAddress,
+  suspended,
   "busy-failover": busyFailover,
   "long-start": longStart,
   "resting-service-fails": restingServiceFails,

@@ -15,6 +15,8 @@ const LOOK_MS = 250;
 const QUICK_MS = 1_000;
 /** A node needs this long to hear that it has no quorum, to stop its quick services, and to look. */
 const EMPTYING_MS = 4_000;
+/** After a pause in which its clocks stood still, a node trusts its old lease and watchdog for less than this. */
+const STOOD_STILL_MS = 40_000;
 /** What a monitor answers when all is well, or nothing runs. */
 const HONEST = [0, 7, 8];
 
@@ -48,6 +50,12 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
     const text = `${name} counts as fenced, and runs ${running.join(", ")}`;
     if (running.length > 0 && engine === null && forgotten.has(machine)) {
       cluster.knownLimits.push(`L18, a full disk has lost the record of a stop: ${text}`);
+      world.undead.add(name);
+    } else if (
+      running.length > 0 &&
+      cluster.queue.nowMs - machine.suspendedUntilMs < STOOD_STILL_MS
+    ) {
+      cluster.knownLimits.push(`L110, its clocks have stood still: ${text}`);
       world.undead.add(name);
     } else if (running.length > 0) fail(text);
     else for (const tell of cluster.onConfirmed) tell(name, "off");

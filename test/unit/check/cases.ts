@@ -609,6 +609,28 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     { resources: service("web", meta("requires=quorum")) },
     "requires=fencing",
   ],
+  [
+    "data-with-short-token",
+    {
+      resources: service("web").replace('"svc"', '"Filesystem"'),
+      conf: (text) => text.replace("version: 2", "$&\ntoken: 1000"),
+    },
+    "token=3000",
+  ],
+  [
+    "address-waits-for-fencing",
+    {
+      ...watchdogs("#watchdog-lease=9000 #watchdog-proof=5000"),
+      resources:
+        `<clone id="c">${service("web")}</clone>` +
+        service(
+          "front",
+          pairs("instance_attributes", "ip=192.0.2.1") + meta("follow-network=true"),
+        ).replace('"svc"', '"IPaddr2"'),
+      constraints: '<rsc_colocation id="near" rsc="front" with-rsc="c" score="INFINITY"/>',
+    },
+    "requires=quorum",
+  ],
   ["fence-disks-only", { fenceAgent: "fence_scsi" }],
   [
     "quick-detection",
