@@ -62,9 +62,11 @@ function notValidatedLines({ notValidated = [] }: Report): string[] {
 export function findingBlocks(findings: readonly Finding[]): string[][] {
   return [...Map.groupBy(findings, ({ kind, severity }) => `${severity} ${kind}`).values()].flatMap(
     (alike) => {
-      const rest = alike.slice(MOST_ALIKE).map(({ id }) => id);
+      // Each of these has its own nodes and newest copy, and the check has limited them already.
+      const most = alike[0]!.kind === "service-file-differs" ? alike.length : MOST_ALIKE;
+      const rest = alike.slice(most).map(({ id }) => id);
       const more = rest.length === 0 ? [] : [[`Also found: ${listed(rest)}. --json prints all.`]];
-      return [...alike.slice(0, MOST_ALIKE).map(findingLines), ...more];
+      return [...alike.slice(0, most).map(findingLines), ...more];
     },
   );
 }

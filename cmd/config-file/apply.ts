@@ -247,7 +247,7 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
   );
   if (code === Exit.ok && !request.json) await noteDisabled(env, planned.prepared.draft.listed);
   if (code === Exit.ok && request.waitS !== null)
-    await noteData(env, planned.prepared.draft.listed);
+    await noteContent(env, planned.prepared.draft.listed);
   if (code !== Exit.ok && request.waitS !== null && !request.json) errOut(await lastLinesOf(null));
   return code;
 }
@@ -266,11 +266,13 @@ async function noteDisabled(env: PcsEnvironment, listed: ReadonlySet<string>): P
 }
 
 /** Only a service that runs shows where it keeps its data. */
-async function noteData(env: PcsEnvironment, listed: ReadonlySet<string>): Promise<void> {
+async function noteContent(env: PcsEnvironment, listed: ReadonlySet<string>): Promise<void> {
   if (env.cib.standIn === true) return;
-  const { dataFindings } = await import("../../internal/command-support/check/mod.ts");
-  for (const { text, effect, next } of await dataFindings(listed))
-    complain(printable(`Warning: ${text}. ${effect} ${next}`));
+  const { findingsOfContent } = await import("../../internal/command-support/check/mod.ts");
+  for (const { severity, text, effect, next, fix } of await findingsOfContent(listed)) {
+    const label = severity === "notice" ? "Note" : "Warning";
+    complain(printable(`${label}: ${text}. ${effect} ${next} ${fix}`.trimEnd()));
+  }
 }
 
 function report(

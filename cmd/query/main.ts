@@ -41,6 +41,8 @@ const ANSWERS: {
     (await import("../../internal/command-support/check/mod.ts")).nodeReport(request),
   agentStates: async ({ agents }) =>
     (await import("../../internal/command-support/check/mod.ts")).agentStates(agents),
+  syncSettings: async (request) =>
+    (await import("../../internal/command-support/sync/mod.ts")).receive(request),
   lastIncidents: async ({ node, afterMs }) =>
     (await import("../../internal/command-support/incident/mod.ts")).lastIncidents(node, afterMs),
   refreshCheck: async () =>

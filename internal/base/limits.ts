@@ -17,6 +17,12 @@ export const Limits = {
   configFileBytes: 16 * 1024 * 1024,
   /** Size of a file with a secret that `muster apply` reads. */
   secretFileBytes: 128 * 1024,
+  /** Files in the settings of one resource. With more, they are neither compared nor copied. */
+  settingsFiles: 10_000,
+  /** Size of one of them. A larger one is left out, with a notice. */
+  settingsFileBytes: 4 * 1024 * 1024,
+  /** Size of all files that one `muster sync` sends to a node. More are refused. */
+  syncBytes: 8 * 1024 * 1024,
   /** YAML nodes that the aliases in a file for `muster apply` may expand to. */
   configFileAliases: 100_000,
   /** Errors and warnings that `muster apply` shows for a file. */

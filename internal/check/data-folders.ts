@@ -52,6 +52,11 @@ export function parseMounts(mountinfo: string): Mount[] {
   );
 }
 
+/** Other machines see it too, and a look at it can hang when its server is lost. */
+export function isRemoteMount({ type, point }: Mount): boolean {
+  return point !== "/" && /^(nfs|cifs|smb|ceph|fuse|gfs|ocfs|lustre|9p|virtiofs|autofs)/.test(type);
+}
+
 /** The folders of a service's packages. */
 export interface Packaged {
   folders: string[];

@@ -4,9 +4,16 @@ export { withTriedAdvice } from "./advice.ts";
 export { assumptionsOf } from "./assumptions.ts";
 export { BROKER_CHECKS, isErasedBroker } from "./broker.ts";
 export { newFindings } from "./change.ts";
+export { SERVICE_FILE_CHECKS } from "./checks/service-files.ts";
 export { type Cluster, type ClusterInput, clusterOf, isLoopback, withSurvey } from "./cluster.ts";
 export { DATA_CHECKS, type DataWatch, dataWatchesOf } from "./data.ts";
-export { localFolders, parseMounts, type SeenProcess, stateFoldersIn } from "./data-folders.ts";
+export {
+  isRemoteMount,
+  localFolders,
+  parseMounts,
+  type SeenProcess,
+  stateFoldersIn,
+} from "./data-folders.ts";
 export type { SingleFailure } from "./failures.ts";
 export { BOOT_PATHS, bootRivals, type Need, needKey } from "./needs.ts";
 export { dependentServices, type NodePlan, planFor, type Validation } from "./plan.ts";
@@ -22,7 +29,7 @@ export {
 } from "./report.ts";
 export { runChecks } from "./run.ts";
 export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";
-export { configPathsIn } from "./service-files.ts";
+export { type ServiceFiles, type SettingsPlan, settingsPlanOf } from "./service-files.ts";
 export { startedCluster } from "./started.ts";
 export { STORAGE_CHECKS } from "./storage-settings.ts";
 export { aboutOf, CHECKS, checkCluster, checkFailures } from "./table.ts";
@@ -30,4 +37,4 @@ export { TAKE_OVER_CHECKS } from "./take-over.ts";
 export { findingLine, findingLines, listed, seconds } from "./text.ts";
 export { type Facts, type MachineFacts, NO_MACHINE } from "./types.ts";
 export { withUnanswered } from "./unanswered.ts";
-export { isAmongUnits, unitsOfAgent } from "./units.ts";
+export { isAmongUnits, settingsTestsOf, unitsOfAgent } from "./units.ts";

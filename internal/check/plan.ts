@@ -13,7 +13,7 @@ import { mailHosts } from "./checks/alerts.ts";
 import { needsAdvice } from "./checks/settings.ts";
 import { type DataWatch, dataWatchesOf } from "./data.ts";
 import { type Need, needsOf } from "./needs.ts";
-import { type ServiceFiles, serviceFilesOf } from "./service-files.ts";
+import { type SettingsPlan, settingsPlanOf } from "./service-files.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service, servicesOf } from "./services.ts";
 import { CLUSTER_UNITS, configTestOf, isRunAsUnit, unitsOf } from "./units.ts";
 
@@ -49,7 +49,7 @@ export interface NodePlan {
   /** Null stands for the node's own mail program. */
   mailHosts: (string | null)[];
   needs: Need[];
-  serviceFiles: ServiceFiles[];
+  settings: SettingsPlan;
   data: DataWatch[];
   services: Service[];
 }
@@ -86,7 +86,11 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     }),
     devices: node === undefined || node.isRemote ? [] : deviceQuestions(working, node),
     needs: needsOf(all),
-    serviceFiles: serviceFilesOf(own, all),
+    settings: settingsPlanOf(
+      name,
+      own.filter(({ wanted }) => wanted),
+      all,
+    ),
     data: node === undefined ? [] : dataWatchesOf(working, all, node),
     services: own,
     mailHosts: node?.isRemote ? [] : mailHosts(working),

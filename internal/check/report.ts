@@ -1,6 +1,7 @@
 /** What a node tells about itself. Nodes of several releases exchange this, so new fields are optional. */
 import { z } from "zod";
 import type { KnownSbdTimeouts } from "../forecast/mod.ts";
+import { ReportedSettings } from "../settings/mod.ts";
 import { Finding } from "../status/mod.ts";
 
 const texts = z.array(z.string());
@@ -102,8 +103,10 @@ export const NodeReport = z.object({
   brokenConfigs: z.array(z.object({ resource: z.string(), file: z.string(), reason: z.string() })),
   /** What resources need, such as `path /etc/app.conf`: null if it is missing, and `uid:gid` for a user. */
   needs: z.record(z.string(), z.string().nullable()).optional(),
-  /** Digests of the configuration files that exist, by resource and path. Null for one that cannot be read. */
-  serviceFiles: z.record(z.string(), z.record(z.string(), z.string().nullable())).optional(),
+  /** By resource. Release 0.6.0 has `serviceFiles` instead, with too few files to be compared with these. */
+  settings: z.record(z.string(), ReportedSettings).optional(),
+  /** By service: the nodes that this node's last `muster sync` has not reached. */
+  missedBySync: z.record(z.string(), texts).optional(),
   /** By resource: the folders on the node's own disks in which it keeps data. */
   localData: z.record(z.string(), texts).optional(),
   /** The files by which the node itself would set up a resource at boot. */

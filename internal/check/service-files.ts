@@ -1,28 +1,32 @@
-/** Where services keep the configuration that must be the same after a failover. */
-import { knownUnit } from "../cib/mod.ts";
+/** What the configuration says about the settings of each resource. The node finds the files from that. */
+import { addressOf, healthCheckOf, pathList } from "../cib/mod.ts";
 import { lineage } from "../forecast/mod.ts";
+import { pathsNamedIn, plainPath } from "../settings/mod.ts";
 import { needsOf } from "./needs.ts";
 import { parametersOf } from "./relations.ts";
-import type { Service } from "./services.ts";
+import { isAddress, isStorage, type Service } from "./services.ts";
 import { unitsOf } from "./units.ts";
 
 export interface ServiceFiles {
   resource: string;
-  /** Files, and folders of files. */
-  paths: string[];
-  /** Their definitions name further files. */
   units: string[];
-  /** The folders that the cluster mounts. Their files exist on one node only. */
-  mounts: string[];
+  /** An agent starts the program, so only the packages of the units matter, and not their definitions. */
+  isAgent: boolean;
+  /** The files that its parameters give as its configuration. */
+  configured: string[];
+  /** Those in its command line, and the program of its health check. */
+  named: string[];
+  /** Those in the meta attribute `settings-files`. */
+  listed: string[];
 }
 
-/** The paths in a command line or a unit's settings that look like those of configuration. */
-export function configPathsIn(text: string): string[] {
-  return (text.match(/(?<![^\s="'])\/[^\s"';]+/g) ?? []).filter((path) =>
-    /^\/etc\/.|^\/(?!run\/|var\/run\/|usr\/lib\/|lib\/).*\.(conf|cfg|cnf|ini|toml|ya?ml)$/.test(
-      path,
-    ),
-  );
+export interface SettingsPlan {
+  node: string;
+  resources: ServiceFiles[];
+  /** What the cluster mounts or links. It exists on one node only. */
+  mounts: string[];
+  /** These addresses are no node's own. */
+  floating: string[];
 }
 
 /** The replicas of a database, and other instances with an identity, differ on purpose. */
@@ -30,28 +34,40 @@ function hasIdentity({ resource }: Service): boolean {
   return lineage(resource).some((each) => each.clone && (each.promotable || each.unique));
 }
 
-export function serviceFilesOf(own: readonly Service[], all: readonly Service[]): ServiceFiles[] {
-  const needs = needsOf(all).filter(({ kind }) => kind === "path");
-  const mounts = all.flatMap((each) =>
-    each.resource.type === "Filesystem" ? (parametersOf(each)["directory"] ?? []) : [],
-  );
-  return own
-    .filter((service) => service.wanted && !service.resource.fenceDevice && !hasIdentity(service))
-    .map((service) => {
-      const named = Object.entries(parametersOf(service)).flatMap(([parameter, value = ""]) => {
-        if (/^(command|cmdline_options)$/.test(parameter)) return configPathsIn(value);
-        return /conf/i.test(parameter) && needs.some(({ name }) => name === value) ? value : [];
-      });
-      const usual = unitsOf(service).flatMap((unit) => {
-        const [folder, ...names] = knownUnit(unit).files ?? [""];
-        return names.map((name) => `${folder}/${name}`);
-      });
-      return {
-        resource: service.id,
-        paths: named.every((path) => usual.includes(path)) ? usual : named,
-        units: service.resource.cls === "ocf" ? [] : unitsOf(service),
-        mounts,
-      };
-    })
-    .filter(({ paths, units }) => paths.length + units.length > 0);
+export function settingsPlanOf(
+  node: string,
+  own: readonly Service[],
+  all: readonly Service[],
+): SettingsPlan {
+  const needed = new Set(needsOf(all).map(({ name }) => name));
+  const resources = own
+    .filter(({ resource }) => !resource.fenceDevice && !isAddress(resource) && !isStorage(resource))
+    .map((service) => filesOf(service, needed))
+    .filter(({ units, configured, named, listed }) => [units, configured, named, listed].flat()[0]);
+  const mounts = all.flatMap((each) => {
+    const { directory, link } = parametersOf(each);
+    return { Filesystem: directory, symlink: link }[each.resource.type] ?? [];
+  });
+  const floating = all.flatMap(({ resource }) => addressOf(resource.xml)?.ip ?? []);
+  return { node, resources, mounts: mounts.map(plainPath), floating };
+}
+
+function filesOf(service: Service, needed: ReadonlySet<string>): ServiceFiles {
+  const { id, resource } = service;
+  const listed = pathList(resource.meta.get("settings-files") ?? "").map(plainPath);
+  const files = { resource: id, isAgent: resource.cls === "ocf", listed };
+  if (hasIdentity(service)) return { ...files, units: [], configured: [], named: [] };
+  const { command = "", cmdline_options = "", ...parameters } = parametersOf(service);
+  const check = healthCheckOf(resource.xml);
+  return {
+    ...files,
+    units: unitsOf(service),
+    configured: Object.entries(parameters).flatMap(([name, value = ""]) =>
+      /conf/i.test(name) && value.startsWith("/") && needed.has(value) ? plainPath(value) : [],
+    ),
+    named: [
+      ...pathsNamedIn(`${command} ${cmdline_options}`),
+      ...(check?.ok && check.value.target.type === "program" ? [check.value.target.path] : []),
+    ],
+  };
 }

@@ -35,6 +35,18 @@ export function isRunAsUnit({ resource: { cls, type } }: Service): boolean {
 export function configTestOf({
   resource: { cls, type },
 }: Service): { file: string; argv: string[] } | null {
-  const { files, configTest: argv } = knownUnit(type);
-  return cls !== "ocf" && files && argv ? { file: `${files[0]}/${files[1]}`, argv } : null;
+  return (cls !== "ocf" && knownUnit(type).configTest) || null;
+}
+
+/** The commands by which these resources test their settings before a reload. */
+export function settingsTestsOf(
+  all: readonly Service[],
+  ids: readonly string[],
+): { resource: string; file: string; argv: string[] }[] {
+  return all.flatMap((each) => {
+    const test = configTestOf(each) ?? knownUnit(each.resource.type).reloadTest;
+    return test && each.resource.cls !== "ocf" && ids.includes(each.id)
+      ? { resource: each.id, ...test }
+      : [];
+  });
 }

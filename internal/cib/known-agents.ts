@@ -39,10 +39,15 @@ export interface KnownAgent {
   writes?: WrittenNames & { by?: string };
   /** It writes utilization: the prefix of the parameters that turn this on, and their default. */
   measures?: { ofNodes: boolean; prefix: string; byDefault: boolean };
-  /** The files that the unit's program reads without being told. The main one comes first. */
-  files?: [folder: string, main: string, ...others: string[]];
-  /** A command that tests these files without starting anything or binding an address. */
-  configTest?: string[];
+  /** A command that tests the usual settings without starting anything or binding an address, and their main file. */
+  configTest?: ConfigTest;
+  /** The same for a program whose reload succeeds although its settings are broken. Only `muster sync` runs it. */
+  reloadTest?: ConfigTest;
+}
+
+export interface ConfigTest {
+  file: string;
+  argv: string[];
 }
 
 export const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
@@ -57,6 +62,7 @@ const REPL_INFO: KnownAgent = {
   writes: { by: "the agent mysql, mariadb, redis or ovndb-servers", property: /_REPL_INFO$/ },
 };
 const MYSQL: KnownAgent = { ...DATABASE, ...REPL_INFO, user: "mysql" };
+const SAMBA: KnownAgent = { reloadTest: { file: "/etc/samba/smb.conf", argv: ["testparm", "-s"] } };
 const HANA: KnownAgent = {
   showsSync: "hana",
   // The administrator sets hana_SID_glob_filter.
@@ -159,24 +165,22 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
   NodeUtilization: { measures: { ofNodes: true, prefix: "", byDefault: true } },
 
   apache: { units: ["apache2", "httpd"] },
-  apache2: {
-    files: [
-      "/etc/apache2",
-      "apache2.conf",
-      "ports.conf",
-      "conf-enabled",
-      "mods-enabled",
-      "sites-enabled",
-    ],
-    configTest: ["apache2ctl", "-t"],
-  },
-  httpd: { files: ["/etc/httpd", "conf/httpd.conf", "conf.d"], configTest: ["httpd", "-t"] },
+  apache2: { configTest: { file: "/etc/apache2/apache2.conf", argv: ["apache2ctl", "-t"] } },
+  httpd: { configTest: { file: "/etc/httpd/conf/httpd.conf", argv: ["httpd", "-t"] } },
   haproxy: {
-    files: ["/etc/haproxy", "haproxy.cfg", "conf.d"],
-    configTest: ["haproxy", "-c", "-f", "/etc/haproxy/haproxy.cfg"],
+    configTest: {
+      file: "/etc/haproxy/haproxy.cfg",
+      argv: ["haproxy", "-c", "-f", "/etc/haproxy/haproxy.cfg"],
+    },
   },
-  nginx: { units: ["nginx"], files: ["/etc/nginx", "nginx.conf", "conf.d", "sites-enabled"] },
-  named: { units: ["named"] },
+  nginx: { units: ["nginx"] },
+  named: {
+    units: ["named"],
+    reloadTest: { file: "/etc/bind/named.conf", argv: ["named-checkconf", "-z"] },
+  },
+  dovecot: { reloadTest: { file: "/etc/dovecot/dovecot.conf", argv: ["doveconf", "-n"] } },
+  smb: SAMBA,
+  smbd: SAMBA,
   postfix: { units: ["postfix"] },
   Squid: { units: ["squid"] },
 };

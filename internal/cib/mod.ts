@@ -40,6 +40,7 @@ export { LEASE_MS, leaseEndMs, leaseUntil } from "./lease.ts";
 export { longParameters, mayHoldTooLong, refuseLongParameters } from "./long-parameters.ts";
 export { memberRuleInput } from "./member-rules.ts";
 export * from "./mistakes/mod.ts";
+export { pathList } from "./mistakes/settings.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";
 export {

@@ -491,13 +491,33 @@ export const ENGLISH_FINDINGS = {
   "service-config-broken.text": "{id} refuses its configuration in {file} on {nodes}",
   "service-config-broken.next": "Correct the file on these nodes. The cluster does not copy it.",
   "service-file-differs.effect": "After a failover, the service runs with other settings.",
+  "service-file-differs.missing": "The file {file} of {id} is missing on {nodes}",
+  "service-file-differs.more": "further files that differ: {more}",
+  "service-file-differs.newest": "{what}; the newest copy is on {newest}",
   "service-file-differs.next":
-    "Copy the right version to the other nodes, or acknowledge this finding if the difference is intended.",
+    "If the difference is intended, run '{acknowledge}'. Otherwise, on the node that has the right files:",
+  "service-file-differs.personal":
+    "The file {file} of {id} differs in each node's own name or address",
+  "service-file-differs.personal-effect":
+    "'muster sync' leaves it alone, so change it on each node.",
+  "service-file-differs.personal-next": "If that is intended, run '{acknowledge}'.",
   "service-file-differs.text": "The file {file} of {id} is not the same on {nodes} as on {others}",
   "set-up-at-boot.effect": "After a reboot it is active on two nodes, which can damage its data.",
   "set-up-at-boot.next":
     "Take it out of that file. After a change of lvm.conf, also rebuild the initramfs.",
   "set-up-at-boot.text": "On {nodes}, {file} also sets up {id} at boot",
+  "settings-not-compared.effect":
+    "A difference between the nodes goes unnoticed, and 'muster sync' does not copy them.",
+  "settings-not-compared.many":
+    "The settings of {id} have more than {most} files, and are not compared",
+  "settings-not-compared.next":
+    "Keep them equal by other means, or put them on the service's storage; see 'muster help own-application'.",
+  "settings-not-compared.text":
+    "These settings of {id} are too large, unreadable, or no service's own, and are not compared: {paths}",
+  "settings-not-synced.effect":
+    "After its return, that node would run the service with older settings.",
+  "settings-not-synced.next": "When it is back, run this on a node that has the right files:",
+  "settings-not-synced.text": "The last sync of the settings of {name} has not reached {nodes}",
   "silent.next": "Check the status on another node, and read this node's log.",
   "silent.text": "pacemakerd or corosync does not answer on {subject}",
   "single-point-of-failure.arbitrator": "If the arbitrator fails, {lost} would stop",

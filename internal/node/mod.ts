@@ -1,4 +1,4 @@
-export { BUILT_IN_ALERT, builtInRecipients, type Recipient, readAlerts } from "./alerts/config.ts";
+export { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "./alerts/config.ts";
 export type { Look, LookAnswer } from "./alerts/look.ts";
 export { type MailServer, mailAddress, mailServer, webAddress } from "./alerts/recipient.ts";
 export { Complaints } from "./complaints.ts";

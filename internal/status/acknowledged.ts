@@ -40,7 +40,9 @@ function scopeOf({ causes = [], includes = [], nodes, resources }: Finding): str
 export function acknowledgementOf(found: Finding, accepted: Accepted): string | null {
   const { acknowledged = [], acknowledgedFor = {} } = accepted;
   const scope = acknowledged.includes(found.id) ? acknowledgedFor[found.id] : undefined;
-  if (scope !== undefined && scopeOf(found).every((each) => scope.includes(each))) return found.id;
+  // Which copies of a file are the odd ones depends on which nodes answer.
+  const judged = found.kind === "service-file-differs" ? { ...found, nodes: [] } : found;
+  if (scope !== undefined && scopeOf(judged).every((each) => scope.includes(each))) return found.id;
   const nameOf = (id: string): string | undefined =>
     [id, id.split(":")[0]!].find(
       (name) => acknowledged.includes(name) && (name !== found.id || scope === undefined),

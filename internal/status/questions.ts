@@ -293,6 +293,7 @@ export interface Questions {
   log: [input: LogRequest, answer: LogExcerpt];
   serviceOutput: [input: OutputRequest, answer: ServiceOutput];
   nodeReport: [input: z.infer<typeof ReportRequest>, answer: object];
+  syncSettings: [input: { request: string; proof: string }, answer: object];
   lastIncidents: [input: z.infer<typeof IncidentsRequest>, answer: object];
   agentStates: [input: z.infer<typeof AgentsRequest>, answer: object];
   /** The same as `recheck`, but only if the last result is outdated. */

@@ -135,6 +135,8 @@ export const CHINESE_EDITING = {
   "The resource leaves a node after this many failures there, unless it is the last node":
     "在一个节点上失败这么多次后迁走，除非它是最后一个节点",
   "The monitor runs at once when a process of the service ends": "服务的进程结束时立即运行监控",
+  "Further files and folders that are the resource's settings, separated by commas":
+    "属于该资源设置的其他文件和目录，用逗号分隔",
   "This fence device is asked whether a silent node has power":
     "向此隔离设备询问无响应的节点是否通电",
   "The time between two checks; a failing health-check is repeated every second":

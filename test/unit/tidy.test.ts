@@ -51,7 +51,9 @@ const tools = [
   "pcs",
   "incident",
   "cluster",
+  "settings",
   "check",
+  "sync",
   "service-output",
   "init",
   "setup",
@@ -82,7 +84,8 @@ const allowed: Record<string, string[]> = {
   "crm-output": node,
   forecast: [...node, "crm-output"],
   explain: [...node, "crm-output", "forecast"],
-  check: [...node, ...reading, "status"],
+  settings: [...base, "secrets"],
+  check: [...node, ...reading, "status", "settings"],
   pcs: [...node, ...reading, "status", "check", "secrets"],
   secrets: xml,
   postgresql: [],
@@ -102,6 +105,7 @@ const allowed: Record<string, string[]> = {
   api: [
     ...node,
     "init",
+    "settings",
     "rolling",
     "status",
     ...reading,
@@ -146,6 +150,7 @@ const pureModules = new Set([
   "pcs",
   "timeline",
   "secrets",
+  "settings",
   "changes",
   "config-file",
   "postgresql",
@@ -265,8 +270,6 @@ describe("boundaries between the modules", () => {
       "internal/check/checks/settings.ts",
       // Reads the settings of LVM and of the network.
       "internal/check/needs.ts",
-      // Finds the paths in a command line.
-      "internal/check/service-files.ts",
       // Sorts the messages of the parser of corosync.conf, which have no codes.
       "internal/check/take-over.ts",
       // Picks an agent's output from the log.

@@ -1,7 +1,8 @@
-/** What `muster check`, `muster logs`, `muster init`, the built-in alert and a dry run ask of another node. */
+/** What `muster check`, `muster logs`, `muster sync`, `muster init`, the built-in alert and a dry run ask of another node. */
 
 import { z } from "zod";
 import { MachineQuestion, PortQuestion } from "../../init/mod.ts";
+import { SignedRequest } from "../../settings/mod.ts";
 import { AgentsRequest, IncidentsRequest, OutputRequest, ReportRequest } from "../../status/mod.ts";
 import { json } from "../input.ts";
 import type { Right } from "../permissions.ts";
@@ -25,6 +26,7 @@ export const checkCommands: Record<string, Route> = {
   service_output: question("serviceOutput", "write", OutputRequest),
   check_node: question("nodeReport", "full", ReportRequest),
   last_incidents: question("lastIncidents", "full", IncidentsRequest),
+  sync_settings: question("syncSettings", "superuser", SignedRequest),
   init_machine: question("initMachine", "full", MachineQuestion),
   init_ports: question("initPorts", "full", PortQuestion),
   watchdog_report: question("watchdogReport", "full", z.object({})),

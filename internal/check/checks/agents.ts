@@ -58,7 +58,8 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     severity: "warning",
     trait: "incidental",
     *find(cluster) {
-      for (const [agent, users] of byAgent(cluster)) {
+      // An upgrade reaches one node after the other.
+      for (const [agent, users] of cluster.state.rolling ? [] : byAgent(cluster)) {
         const copies = [...cluster.agents].flatMap(([node, agents]) =>
           agents[agent]?.problem === null ? { node, digest: agents[agent].digest } : [],
         );

@@ -5,9 +5,6 @@ import { type Need, needKey, needsOf } from "../needs.ts";
 import { allPrimariesOf, isStorage, type Service } from "../services.ts";
 import type { Check } from "../types.ts";
 
-/** Of one service. */
-const MOST_FILES = 10;
-
 export const NEED_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "missing-on-node",
@@ -68,30 +65,6 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
     },
   },
   {
-    id: "service-file-differs",
-    title: "a service's configuration file that differs between its nodes",
-    basis: "observed",
-    severity: "warning",
-    trait: "incidental",
-    *find(cluster) {
-      for (const service of cluster.services) {
-        const { id } = service;
-        for (const { file, odd, usual } of differingFiles(cluster, service).slice(0, MOST_FILES))
-          yield {
-            subject: `${id}:${file}`,
-            nodes: odd,
-            resources: [id],
-            text: say("service-file-differs.text", {
-              id,
-              file,
-              nodes: nameList(odd),
-              others: nameList(usual),
-            }),
-          };
-      }
-    },
-  },
-  {
     id: "set-up-at-boot",
     title:
       "a mount, volume group, export, address or virtual machine that a node also sets up at boot",
@@ -113,24 +86,6 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
     },
   },
 ];
-
-function differingFiles(
-  { reports }: Cluster,
-  { id, resource }: Service,
-): { file: string; odd: string[]; usual: string[] }[] {
-  // A node without any of the files lacks the service, which other checks report.
-  const answers = reports
-    .map(({ node, serviceFiles }) => ({ node, digests: serviceFiles?.[id] ?? {} }))
-    .filter(({ digests }) => Object.keys(digests).length > 0);
-  return [...new Set(answers.flatMap(({ digests }) => Object.keys(digests)))].flatMap((file) => {
-    // A missing file may be behind a link to storage that another node has mounted.
-    const known = answers.filter(({ digests }) =>
-      file in digests ? digests[file] !== null : !allPrimariesOf(resource).some(isStorage),
-    );
-    const { odd, usual } = outliers(known, ({ digests }) => digests[file]);
-    return odd.length === 0 ? [] : { file, odd, usual };
-  });
-}
 
 /** Each need, with the answers of the nodes on which its resource may run. */
 function* answered({ services, reports }: Cluster): Generator<{

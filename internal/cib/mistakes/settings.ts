@@ -132,6 +132,8 @@ function valueMistake({ type, values }: Setting, value: string): string | null {
     return "is not understood; write HTTP statuses such as 401,403";
   if (type === "host" && !isHostName(value))
     return "is not understood; write a name such as www.example.com";
+  if (type === "paths" && !pathList(value).every((path) => /^\/[^*?]+$/.test(path)))
+    return "is not understood; write absolute paths without patterns, such as /opt/shop/config,/opt/shop/.env";
   const target = type === "check" ? parseCheckTarget(value) : null;
   if (target?.ok === false) return target.error;
   if (type === "switch" && parseBoolean(value) === null)
@@ -145,6 +147,14 @@ function valueMistake({ type, values }: Setting, value: string): string | null {
   if (values === undefined || values.some((word) => word.toLowerCase() === value.toLowerCase()))
     return null;
   return slipOf(value, values);
+}
+
+/** The value of `settings-files`. */
+export function pathList(value: string): string[] {
+  return value
+    .trim()
+    .split(/\s*,\s*|\s+(?=\/)/)
+    .filter(Boolean);
 }
 
 function slipOf(value: string, words: readonly string[]): string | null {

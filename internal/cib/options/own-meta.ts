@@ -55,6 +55,11 @@ export const OWN_META = [
     short: "The resource leaves a node after this many failures there, unless it is the last node",
   },
   {
+    name: "settings-files",
+    type: "paths",
+    short: "Further files and folders that are the resource's settings, separated by commas",
+  },
+  {
     name: "muster-watch",
     type: "boolean",
     default: "true",

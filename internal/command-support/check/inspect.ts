@@ -12,8 +12,10 @@ import {
   dependentServices,
   NO_MACHINE,
   runChecks,
+  SERVICE_FILE_CHECKS,
   type SingleFailure,
   sbdTimeoutsOf,
+  settingsPlanOf,
   TAKE_OVER_CHECKS,
   withSurvey,
   withTriedAdvice,
@@ -131,16 +133,20 @@ export async function findingsOfFiles(): Promise<Finding[]> {
   return source.ok ? checkCluster(clusterOf(source.value)) : [];
 }
 
-/** The findings about the data of these primitives that are not acknowledged. The nodes are asked only if one could have any. */
-export async function dataFindings(ids: ReadonlySet<string>): Promise<Finding[]> {
+/** What a failover of these primitives would lack: data and settings, unless acknowledged. The nodes are asked only if one can have any. */
+export async function findingsOfContent(ids: ReadonlySet<string>): Promise<Finding[]> {
   const source = mayCheck() && rootPrefix() === "" ? await liveSource() : null;
   if (!source?.ok) return [];
   const cluster = clusterOf(source.value);
-  const watches = dataWatchesOf(cluster.working, cluster.services);
+  const { working, services } = cluster;
+  const watches = [
+    ...dataWatchesOf(working, services),
+    ...settingsPlanOf("", services, services).resources,
+  ];
   if (!watches.some(({ resource }) => ids.has(resource))) return [];
   const survey = await surveyOf(source.value, cluster, TIMEOUT_MS.base, true);
-  return runChecks(DATA_CHECKS, withSurvey(cluster, survey)).filter(
-    (each) => ids.has(each.subject) && acknowledgementOf(each, cluster.state) === null,
+  return runChecks([...DATA_CHECKS, ...SERVICE_FILE_CHECKS], withSurvey(cluster, survey)).filter(
+    (each) => ids.has(each.resources[0]!) && acknowledgementOf(each, cluster.state) === null,
   );
 }
 

@@ -2,7 +2,7 @@
 export { agentStates } from "./agents.ts";
 export { ownConf, readFacts, settingsOf } from "./files.ts";
 export {
-  dataFindings,
+  findingsOfContent,
   findingsOfFiles,
   inspect,
   LIVE_SITE,
@@ -10,5 +10,6 @@ export {
   recheck,
 } from "./inspect.ts";
 export { nodeReport } from "./node-report.ts";
+export { testConfigs } from "./services.ts";
 export { anyCib, fileSource, liveSource, type Source } from "./source.ts";
 export { showUnits } from "./units.ts";

@@ -29,13 +29,13 @@ import { mailProgram, mailUnits } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
 import { installed, packagesOfUnits } from "../packages/mod.ts";
 import { filesBelow, machineFacts } from "../pcs/mod.ts";
+import { reportSettings, stillMissed } from "../settings/mod.ts";
 import { advisedBy, agentStates } from "./agents.ts";
 import { runningDaemons } from "./daemons.ts";
 import { localData } from "./data.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { GoodAnswers } from "./good-answers.ts";
 import { lookUpNeeds } from "./needs.ts";
-import { digestServiceFiles } from "./service-files.ts";
 import { brokerDefinitions, testConfigs, volumeSpaces } from "./services.ts";
 import { anyCib } from "./source.ts";
 import { unitStates } from "./units.ts";
@@ -68,10 +68,10 @@ export async function nodeReport(
     const running = await brokerDefinitions(plan.services, node, budgetMs);
     return running === null ? null : runChecks(BROKER_CHECKS, { ...files, running });
   });
-  const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const lookupMs = Math.max(SHORTEST_LOOKUP_MS, budgetMs);
   const mail = mailPath(plan.mailHosts, lookupMs);
   const packages = packagesOfUnits(plan.rivalUnits).catch(() => null);
+  const settings = reportSettings(plan.settings, packages, budgetMs);
   const data = localData(plan.data, packages, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
@@ -109,7 +109,8 @@ export async function nodeReport(
     brokenConfigs,
     advised: (await advised) ?? undefined,
     needs: await needs,
-    serviceFiles: await serviceFiles,
+    settings: await settings,
+    missedBySync: stillMissed(working.nodes.filter(({ online }) => online).map(({ name }) => name)),
     localData: await data,
     rivals: bootRivals(plan.services, filesBelow(BOOT_PATHS)),
     volumes,

@@ -12,6 +12,7 @@ const ROUTES = {
   nodeReport: "remote/check_node",
   agentStates: "remote/check_agents",
   lastIncidents: "remote/last_incidents",
+  syncSettings: "remote/sync_settings",
   serviceOutput: "remote/service_output",
 } as const;
 /** A dry run waits this long for a node's word on its agents. */

@@ -2,6 +2,7 @@
 export { compressedFor, decompressed } from "./compression.ts";
 export { bzip2, type Decompressor, lz4, lzma, lzo2 } from "./decompressors.ts";
 export { disk, writeAtomic, writeKeepingAccess } from "./disk.ts";
+export { type Attributes, attributesOf, setAttributes } from "./extended-attributes.ts";
 export { FileLockedError, lockForReading, withFileLock } from "./file-lock.ts";
 export {
   APPEND,

@@ -30,6 +30,8 @@ export const Paths = {
   /** The health checks that have passed on some node, one in each line. */
   passedChecks: "/var/lib/pacemaker/passed-checks",
   pcsdFolder: "/var/lib/pcsd",
+  /** By service: the versions of files that `muster sync` has replaced. */
+  syncFolder: "/var/lib/muster/sync",
   ocfRoot: "/usr/lib/ocf",
   lsbFolder: "/etc/init.d",
   logFolder: "/var/log/pacemaker",

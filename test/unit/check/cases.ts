@@ -205,6 +205,20 @@ export const mailServer = {
 export const exited = {
   units: { "stack.service": { enabled: false, after: [], hasExited: true } },
 };
+/** The digests of the files in /etc/web. */
+export function settings(digests: Record<string, string>, rest = {}, atMs = 1) {
+  const files = Object.entries(digests).map(([name, digest]) => [
+    `/etc/web/${name}`,
+    { digest, modifiedMs: atMs, changedMs: atMs },
+  ]);
+  const about = {
+    scope: { "/etc/web": true },
+    leftOut: [],
+    isTooMany: false,
+    foldersChangedMs: atMs,
+  };
+  return { settings: { web: { files: Object.fromEntries(files), ...about, ...rest } } };
+}
 const mount = typed("fs", "Filesystem", "device=/dev/sdb directory=/data fstype=xfs");
 const database = typed("db", "mysql", "datadir=/data/db config=/etc/my.cnf");
 const drbd = promotable(promotableService("web").replace('type="svc"', 'type="drbd"'));
@@ -327,18 +341,11 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ["user-id-differs", has("user mysql", "27:27", "998:27")],
   [
     "service-file-differs",
-    {
-      reports: { serviceFiles: { web: { "/etc/a": "1" } } },
-      report: { serviceFiles: { web: { "/etc/a": "2" } } },
-    },
+    { reports: settings({ a: "1" }), report: settings({ a: "2" }) },
+    "muster sync web",
   ],
-  [
-    "service-file-differs",
-    {
-      reports: { serviceFiles: { web: { "/etc/a": "1" } } },
-      report: { serviceFiles: { web: { "/etc/a": "1", "/etc/b": "2" } } },
-    },
-  ],
+  ["settings-not-synced", { silent: "unreachable", reports: { missedBySync: { web: ["node2"] } } }],
+  ["settings-not-compared", { report: settings({}, { leftOut: ["/etc/web/large"] }) }],
   ["set-up-at-boot", { report: { rivals: [{ resource: "web", file: "/etc/fstab" }] } }],
   [
     "split-runs-twice",

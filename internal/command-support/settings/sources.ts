@@ -1,0 +1,96 @@
+/** Where this node looks for the settings of a resource. It goes by its own units and packages. */
+import { existsSync, readdirSync } from "node:fs";
+import { hostname } from "node:os";
+import { isWithin } from "../../base/mod.ts";
+import {
+  isLoopback,
+  isRemoteMount,
+  parseMounts,
+  type ServiceFiles,
+  type SettingsPlan,
+} from "../../check/mod.ts";
+import { rootPrefix, textOrEmpty } from "../../host/os/mod.ts";
+import { ownAddresses } from "../../host/sockets/mod.ts";
+import {
+  looksLikeSetting,
+  packagedPathsOf,
+  pathsNamedIn,
+  type Sources,
+  usualPathsOf,
+} from "../../settings/mod.ts";
+import { installed, type Package } from "../packages/mod.ts";
+
+const PROPERTIES =
+  "Id,SourcePath,EnvironmentFiles,ConfigurationDirectory,WorkingDirectory,Triggers,ConsistsOf," +
+  "Environment,ExecStartPre,ExecStart,ExecReload";
+
+/** The names and addresses by which this node's files can differ on purpose. */
+export function identityOf({ node, floating }: SettingsPlan): string[] {
+  if (rootPrefix() !== "") return [node];
+  const addresses = ownAddresses().filter((each) => !isLoopback(each) && !floating.includes(each));
+  return [...new Set([node, hostname(), hostname().split(".")[0]!, ...addresses])].sort();
+}
+
+/** Throws if systemd does not answer, because half of the settings would pass for all. */
+export async function sourcesOf(
+  { units, isAgent, configured, named, listed }: ServiceFiles,
+  { mounts }: SettingsPlan,
+  packages: ReadonlyMap<string, Package>,
+): Promise<Sources> {
+  const remote = parseMounts(textOrEmpty("/proc/self/mountinfo")).filter(isRemoteMount);
+  const shared = [...mounts, ...(rootPrefix() === "" ? remote.map(({ point }) => point) : [])];
+  const usual = units.flatMap((unit) => {
+    const { names = [], paths = [] } = packages.get(unit) ?? {};
+    return [
+      ...packagedPathsOf([...names, unit.replace(/[@.].*/, "")], paths),
+      ...usualPathsOf(unit),
+    ];
+  });
+  // An agent that is given another configuration does not read the usual one.
+  const isUsual = configured.every((file) => usual.some((path) => isWithin(file, path)));
+  const own = isAgent ? [] : await definitionsOf(units);
+  // A timer has its job, and Debian's postgresql.service has its servers.
+  const parts = await definitionsOf(
+    own.flatMap((each) => wordsOf(each, "(?:Triggers|ConsistsOf)")),
+  );
+  const definitions = [...own, ...parts];
+  return {
+    own: [...new Set([...(isUsual ? usual : []), ...configured, ...definitions.flatMap(filesOf)])],
+    named: [
+      ...named,
+      ...definitions.flatMap((each) => [...pathsNamedIn(each), ...besideProgram(each, shared)]),
+    ],
+    listed,
+    shared,
+  };
+}
+
+async function definitionsOf(units: readonly string[]): Promise<string[]> {
+  if (units.length === 0 || rootPrefix() !== "" || !existsSync("/run/systemd/system")) return [];
+  const shown = await installed(["systemctl", "show", `--property=${PROPERTIES}`, "--", ...units]);
+  if (shown === null) throw new Error("systemctl has failed");
+  return shown.split("\n\n");
+}
+
+function wordsOf(definition: string, property: string): string[] {
+  const lines = [...definition.matchAll(new RegExp(`^${property}=(.+)$`, "gm"))];
+  return lines.flatMap(([, value]) => value!.split(" "));
+}
+
+function filesOf(definition: string): string[] {
+  return [
+    ...wordsOf(definition, "Id").flatMap(usualPathsOf),
+    ...wordsOf(definition, "(?:SourcePath|EnvironmentFiles)").filter((word) =>
+      word.startsWith("/"),
+    ),
+    ...wordsOf(definition, "ConfigurationDirectory").map((name) => `/etc/${name}`),
+  ];
+}
+
+/** A program such as Compose reads files in its working directory without being told. */
+function besideProgram(definition: string, shared: readonly string[]): string[] {
+  const folder = /^WorkingDirectory=!?(\/.+?)\/?$/m.exec(definition)?.[1];
+  if (folder === undefined || shared.some((each) => isWithin(folder, each))) return [];
+  const names = existsSync(folder) ? readdirSync(folder) : [];
+  return names.map((name) => `${folder}/${name}`).filter(looksLikeSetting);
+}

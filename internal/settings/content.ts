@@ -1,0 +1,51 @@
+/** What is kept of a file's content, so that an unchanged file need not be read again. */
+import { createHash } from "node:crypto";
+import { pathsNamedIn } from "./paths.ts";
+
+export interface Summary {
+  /** Of every byte. */
+  exact: string;
+  /** Short, and without comment lines and empty lines, because templates put the node's name or the date there. */
+  digest: string;
+  /** The same with one mark for each of the node's own names and addresses. Absent if it has none. */
+  neutral?: string;
+  /** The further settings that it names. */
+  names: string[];
+}
+
+export function exactDigest(content: Uint8Array | string): string {
+  return createHash("sha256").update(content).digest("hex");
+}
+
+export function shortDigest(content: string): string {
+  return exactDigest(content).slice(0, 8);
+}
+
+/** Finds these names and addresses as whole words, so that node1 is not found in node10. */
+export function identityPattern(words: readonly string[]): RegExp {
+  const longestFirst = words.toSorted((a, b) => b.length - a.length).map(RegExp.escape);
+  return new RegExp(`(?<![\\w-])(${longestFirst.join("|") || "(?!)"})(?![\\w-])`, "g");
+}
+
+/** Without the lines that say nothing to the program. */
+export function settingLines(bytes: Buffer): string {
+  const lines = bytes.toString("latin1").split("\n");
+  return lines.filter((line) => !/^\s*(#|$)/.test(line)).join("\n");
+}
+
+/** A script or a binary file names programs and data, not settings. */
+export function namesIn(bytes: Buffer): string[] {
+  const isScript = bytes.toString("latin1", 0, 2) === "#!";
+  return isScript || bytes.includes(0) ? [] : pathsNamedIn(bytes.toString());
+}
+
+export function summaryOf(bytes: Buffer, identity: RegExp): Summary {
+  const lines = settingLines(bytes);
+  const neutral = lines.replace(identity, "\0");
+  return {
+    exact: exactDigest(bytes),
+    digest: shortDigest(lines),
+    ...(neutral !== lines && { neutral: shortDigest(neutral) }),
+    names: namesIn(bytes),
+  };
+}
