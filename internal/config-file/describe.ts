@@ -138,10 +138,18 @@ function constraintOf(element: Element, expand: (id: string) => string[]): Confi
   const listed = sets.map((set) => set.elements().map(({ id }) => id));
   const named = [rsc, primary, first, then, ...listed.flat()].filter((id) => id !== undefined);
   const [before, after] = kind === "order" ? [first, then] : [primary, rsc];
-  const links =
+  const actions = [
+    options["first-action"],
+    options["then-action"],
+    ...sets.map((set) => set.get("action")),
+  ];
+  // Such an order makes nothing wait with its start.
+  const isOfStops = actions.some((action) => action === "stop" || action === "demote");
+  const pairs =
     before === undefined || after === undefined
       ? setLinks(kind, sets, listed)
       : [[before, after] as const];
+  const links = isOfStops ? [] : pairs;
   return {
     id: element.id,
     kind,

@@ -9,6 +9,7 @@ import {
 } from "../../../internal/crm-output/mod.ts";
 import { localOffset } from "../../../internal/host/os/mod.ts";
 import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
+import { shownAttribute } from "../../../internal/secrets/mod.ts";
 import { metric, type Sample } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 
@@ -95,10 +96,9 @@ function ofNode(node: Element): Sample[] {
 }
 
 function ofAttribute(pair: Element): Sample {
-  return [
-    { node: text(pair.parent, "name"), name: text(pair, "name"), value: text(pair, "value") },
-    1,
-  ];
+  const name = text(pair, "name");
+  const value = shownAttribute(name, text(pair, "value"));
+  return [{ node: text(pair.parent, "name"), name, value }, 1];
 }
 
 function ofResource(resource: Element): Sample[] {

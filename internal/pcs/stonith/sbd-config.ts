@@ -15,7 +15,7 @@ export const OF_A_NODE: ReadonlySet<string> = new Set([
 export function readSbdConfig(text: string): Record<string, string> {
   const config: Record<string, string> = {};
   for (const line of text.split("\n")) {
-    const match = /^\s*(?:export\s+)?(\w+)=(.*)$/.exec(line);
+    const match = /^\s*(?:export\s+)?(\w+)\s*=(.*)$/.exec(line);
     if (match !== null) config[match[1]!] = match[2]!.trim().replace(/^(["'])(.*)\1$/, "$2");
   }
   return config;

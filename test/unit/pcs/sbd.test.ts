@@ -2,6 +2,7 @@ import { expect, test } from "bun:test";
 import { err, ok } from "../../../internal/base/mod.ts";
 import { setPair } from "../../../internal/forecast/pairs.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import { readSbdConfig } from "../../../internal/pcs/stonith/sbd-config.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { CIB, COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
@@ -314,3 +315,7 @@ test.each([
     expect(stderr.includes("Stopping Cluster")).toBe(!refused);
   },
 );
+
+test("a setting with spaces around its equals sign is read, as systemd reads it", () => {
+  expect(readSbdConfig("SBD_WATCHDOG_TIMEOUT = 10\n")).toEqual({ SBD_WATCHDOG_TIMEOUT: "10" });
+});
