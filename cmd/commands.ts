@@ -1,11 +1,8 @@
 import type { Command, Declaration } from "../internal/command-support/program/mod.ts";
 
-function daily(
-  name: Exclude<keyof typeof import("./daily/main.ts"), "moveOrder">,
-  summary: string,
-): Command {
+function daily(name: keyof typeof import("./daily/main.ts"), summary: string): Command {
   const load: Command["load"] = async () => ({ main: (await import("./daily/main.ts"))[name] });
-  return { summary, load, subcommand: true };
+  return { summary, load, subcommand: true, steps: ["order"] };
 }
 
 /** Every command by name. Keep each group sorted. */
@@ -15,16 +12,19 @@ export const commands: Record<string, Command> = {
     summary: "lists and revokes tokens, and gives an account read-only access",
     load: () => import("./access/main.ts"),
     subcommand: true,
+    steps: [],
   },
   agent: {
     summary: "runs a resource agent by hand",
     load: () => import("./agent/main.ts"),
     subcommand: true,
+    steps: [],
   },
   alert: {
     summary: "sends a test message to the recipients of the built-in alert",
     load: () => import("./alert/main.ts"),
     subcommand: true,
+    steps: [],
   },
   "announce-address": {
     summary: "announces an IP address to the local network (ARP or NDP)",
@@ -36,6 +36,7 @@ export const commands: Record<string, Command> = {
     summary: "makes the cluster's configuration agree with a YAML file",
     load: () => import("./config-file/apply.ts"),
     subcommand: true,
+    steps: ["change"],
   },
   complete: {
     summary: "prints candidates for the shell's tab completion",
@@ -59,31 +60,37 @@ export const commands: Record<string, Command> = {
     summary: "shows what applying a YAML file would change",
     load: async () => ({ main: (await import("./config-file/apply.ts")).diff }),
     subcommand: true,
+    steps: [],
   },
   drill: {
     summary: "proves that failover works: moves each service, or fences a node",
     load: () => import("./drill/main.ts"),
     subcommand: true,
+    steps: ["move", "fence", "drain"],
   },
   example: {
     summary: "prints a service's configuration for this cluster, ready for 'muster apply'",
     load: () => import("./config-file/example.ts"),
     subcommand: true,
+    steps: [],
   },
   init: {
     summary: "makes a cluster with fencing of machines that have the package",
     load: () => import("./init/main.ts"),
     subcommand: true,
+    steps: [],
   },
   export: {
     summary: "prints the cluster's configuration as YAML",
     load: () => import("./config-file/export.ts"),
     subcommand: true,
+    steps: [],
   },
   logs: {
     summary: "shows what a service has printed on all nodes",
     load: () => import("./logs/main.ts"),
     subcommand: true,
+    steps: [],
   },
   look: {
     summary: "reads the cluster's state for pcsd's web page and API",
@@ -111,16 +118,19 @@ export const commands: Record<string, Command> = {
     summary: "shows a cluster that keeps a web server running through three faults",
     load: () => import("./demo/main.ts"),
     subcommand: true,
+    steps: [],
   },
   check: {
     summary: "says whether a failover would work, and what to fix",
     load: () => import("./check/main.ts"),
     subcommand: true,
+    steps: [],
   },
   links: {
     summary: "creates the links pcs, crm_mon and so on, after an installation by npm",
     load: () => import("./links.ts"),
     subcommand: true,
+    steps: [],
   },
   migrate: {
     summary: "rewrites a corosync.conf of version 0.1.0, as the packages' upgrade does",
@@ -144,6 +154,7 @@ export const commands: Record<string, Command> = {
     summary: "shows which service was down, when and why; saves the logs of all nodes in one file",
     load: () => import("./incident/main.ts"),
     subcommand: true,
+    steps: [],
   },
   ring: {
     summary: "the same as corosync",
@@ -155,11 +166,13 @@ export const commands: Record<string, Command> = {
     summary: "adds, removes or restores a node; says whether a node may be taken down",
     load: () => import("./node/main.ts"),
     subcommand: true,
+    steps: ["change", "drain"],
   },
   rolling: {
     summary: "patches and restarts or reboots one node after the other",
     load: () => import("./rolling/main.ts"),
     subcommand: true,
+    steps: ["change", "drain", "stop", "return"],
   },
   "rolling-worker": {
     summary: "carries out this node's part of a rolling restart",
@@ -171,20 +184,24 @@ export const commands: Record<string, Command> = {
     summary: "runs a whole cluster on this machine, to try things out",
     load: () => import("./sandbox/main.ts"),
     subcommand: true,
+    steps: [],
   },
   status: {
     summary: "shows whether all is well, what happened in the last 24 hours, and what runs where",
     load: () => import("./status/main.ts"),
     subcommand: true,
+    steps: [],
   },
   top: {
     summary: "shows the status live in a terminal",
     load: () => import("./top/main.ts"),
     subcommand: true,
+    steps: [],
   },
   // Daily work.
   maintenance: daily("maintenance", "has the cluster leave a service, a node or everything alone"),
   move: daily("move", "moves a service to another node"),
+  reload: daily("reload", "has a service read its settings again, one node after the other"),
   restart: daily("restart", "restarts a service"),
   standby: daily("standby", "moves all services away from a node"),
   start: daily("start", "starts a service that was stopped"),
@@ -195,6 +212,7 @@ export const commands: Record<string, Command> = {
     summary: "shows the last changes of the configuration, and takes one back",
     load: () => import("./daily/undo.ts"),
     subcommand: true,
+    steps: ["order"],
   },
   // Fence agents.
   "external/sbd": {

@@ -9,6 +9,7 @@ import {
   visibleForms,
 } from "../internal/command-support/program/mod.ts";
 import { CommonResult, keysOf } from "../internal/command-support/program/result-schema.ts";
+import { DAILY_COMMANDS } from "../internal/daily/mod.ts";
 
 const code = (text: string): string => `\`${text}\``;
 const common = optionRows(JOB_OPTIONS);
@@ -40,6 +41,16 @@ async function commandParts(): Promise<string> {
   const blocks: string[] = [];
   for (const [name, declared] of await ownCommands()) {
     blocks.push(`### muster ${name}`, `It ${commands[name]!.summary}.`, ...prose(declared.about));
+    if (name !== "move" && Object.hasOwn(DAILY_COMMANDS, name)) {
+      const [form] = Object.values(declared.forms);
+      const own = optionRows(form!.options).filter(([written]) => written === "--all");
+      const more = own.map(([written, about]) => `${code(written)} means ${about}. `).join("");
+      blocks.push(`**${code(synopsisOf(name, "", form!))}**`, ...prose(form!.about));
+      blocks.push(
+        `${more}Its options, JSON and exit codes are those of [muster move](#muster-move).`,
+      );
+      continue;
+    }
     for (const [verb, form] of visibleForms(declared))
       blocks.push(...(await formPart(name, verb, form)));
     const codes = Object.entries(declared.exitCodes).map(

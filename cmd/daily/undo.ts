@@ -1,14 +1,21 @@
 /** `muster undo`: the last changes in words, from this node's checkpoints, and the way back from one. */
 import {
   changeSummary,
-  isTemporary,
+  isPassing,
   type SavedVersion,
-  takeBack,
   type Undoable,
   undoableChanges,
 } from "../../internal/changes/mod.ts";
-import { otherJob } from "../../internal/cib/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
+import {
+  clusterNow,
+  DECLARED,
+  OPTIONS,
+  print,
+  result,
+  runOrder,
+  waitSeconds,
+} from "../../internal/command-support/daily/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   addToResult,
@@ -17,39 +24,24 @@ import {
   type Given,
   out,
   ownCommand,
-  UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import { english } from "../../internal/messages/mod.ts";
+import { unfencedNodes } from "../../internal/config-file/mod.ts";
+import { NotStarted, type Order, type Preview, undoOrder } from "../../internal/daily/mod.ts";
 import {
   localText,
-  type PcsContext,
   type PcsEnvironment,
-  predict,
   predictionText,
-  runAsVerb,
   savedConfigurations,
-  stopFirst,
 } from "../../internal/pcs/mod.ts";
+import type { Snapshot } from "../../internal/work/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
-import {
-  carryOut,
-  clusterNow,
-  EXIT,
-  type Job,
-  OPTIONS,
-  OUTPUT,
-  print,
-  result,
-  showPrediction,
-  waitSeconds,
-} from "./job.ts";
 
 const MOST_SHOWN = 10;
 
 const UNDO_OPTIONS = {
   list: { type: "boolean", description: "only list the last changes" },
+  "drop-fencing": { type: "boolean", description: "agree that nodes lose their fencing" },
   ...OPTIONS,
-  force: { type: "boolean", description: "delete a resource even if the cluster cannot stop it" },
 } as const;
 
 export const main = ownCommand({
@@ -58,8 +50,8 @@ export const main = ownCommand({
       args: "[NUMBER]",
       about: `Lists the last changes of the configuration, and takes back the newest, or the one with that number. It
 shows what the cluster would do, and asks first. Later changes stay, and so does what agents have written. A deleted
-service comes back running, and a new one is stopped before it is deleted. An undo is a change too, so a second one
-takes it back. Moves and restarts leave nothing in the configuration, so they are not listed.`,
+service comes back running, and a new one is stopped before it is deleted; with --yes, that needs the number. An undo is
+a change too, so a second one takes it back. Moves and restarts leave nothing in the configuration, so they are not listed.`,
       options: UNDO_OPTIONS,
       async result(z) {
         const text = z.string();
@@ -74,14 +66,14 @@ takes it back. Moves and restarts leave nothing in the configuration, so they ar
     "muster undo": "see the last changes, and take back the newest",
     "muster undo 42 --dry-run": "see what taking back an earlier one would do",
   },
-  ...EXIT,
+  ...DECLARED,
 });
 
 function numberOf(cib: Element): number {
   return Number(cib.get("epoch"));
 }
 
-function describe({ before, after, atMs }: Undoable): {
+function describe({ before, after, atMs, number, first }: Undoable): {
   number: number;
   atMs: number;
   author: string;
@@ -89,10 +81,11 @@ function describe({ before, after, atMs }: Undoable): {
 } {
   const [user, node] = [after.get("update-user"), after.get("update-origin")];
   const edits = changeSummary(before, after);
+  const author = user ? `${user} on ${node}` : "unknown";
   return {
-    number: numberOf(after),
+    number,
     atMs,
-    author: user ? `${user} on ${node}` : "unknown",
+    author: first < number ? `several changes (${first} to ${number})` : author,
     edits: edits.length > 0 ? edits : ["changed an order or a detail"],
   };
 }
@@ -101,7 +94,7 @@ function describe({ before, after, atMs }: Undoable): {
 async function lastVersions(env: PcsEnvironment, live: Element): Promise<SavedVersion[]> {
   const saved = await savedConfigurations(env);
   if (!saved.ok)
-    throw new UsageError(`cannot read the checkpoints: ${saved.error}; run it as root`);
+    throw new NotStarted(`cannot read the checkpoints: ${saved.error}; run it as root`);
   const versions: SavedVersion[] = [...saved.value, { cib: live, atMs: env.nowMs }];
   // After a restore from a backup, the numbers begin again.
   const begin = versions.findLastIndex(
@@ -112,15 +105,14 @@ async function lastVersions(env: PcsEnvironment, live: Element): Promise<SavedVe
 
 async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
   waitSeconds(given);
-  const before = await clusterNow();
+  const { cib } = await clusterNow();
   if (await hasPartialView())
-    throw new UsageError("the ACLs hide a part of the CIB from you; run it as root");
+    throw new NotStarted("the ACLs hide a part of the CIB from you; run it as root");
   const env = makeEnvironment();
-  const versions = await lastVersions(env, before.cib);
+  const versions = await lastVersions(env, cib);
   const all = undoableChanges(versions);
   const [asked] = given._;
-  const chosen =
-    asked === undefined ? all.at(-1) : all.find(({ after }) => `${numberOf(after)}` === asked);
+  const chosen = asked === undefined ? all.at(-1) : all.find(({ number }) => `${number}` === asked);
   const shown =
     asked === undefined ? all.slice(-MOST_SHOWN) : all.filter((each) => each === chosen);
   const changes = shown.map(describe);
@@ -129,80 +121,49 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
     print(`${String(number).padStart(4)}  ${localText(env, atMs)}  ${author}: ${edits.join("; ")}`);
   if (given.list) return 0;
   if (chosen === undefined)
-    throw new UsageError(
+    throw new NotStarted(
       `this node has no record of ${asked === undefined ? "a change" : `change '${asked}'; 'muster undo --list' has the numbers`}`,
     );
-  const number = numberOf(chosen.after);
+  const { number } = chosen;
+  // A script without a number means its own last command, and that one may have changed nothing.
+  const isBlind = asked === undefined && given.yes === true && !given["dry-run"];
   if (
     asked === undefined &&
-    versions.some(({ cib }) => isTemporary(cib) && numberOf(cib) > number)
+    versions.some((each) => isPassing(each.cib) && numberOf(each.cib) > number)
   ) {
     const note =
       "a later move or restart has left nothing to take back; 'muster move' moves a service back";
-    // The script means that move, and an older change may be the creation of the service.
-    if (given.yes && !given["dry-run"])
-      throw new UsageError(`${note}, and 'muster undo ${number}' takes back the change before it`);
+    if (isBlind)
+      throw new NotStarted(`${note}, and 'muster undo ${number}' takes back the change before it`);
     out(`\nNote: ${note}.\n`);
   }
-  const later = all.slice(all.indexOf(chosen) + 1);
-  const other = otherJob(before.cib, env.nowMs);
-  if (other !== null) throw new UsageError(`not started: ${english(other)}`);
-  const undone = before.cib.clone();
-  const taken = takeBack(chosen, later, undone);
-  if (!taken.ok)
-    throw new UsageError(
-      `a later change has touched '${taken.error}' too, so change ${number} cannot be taken back alone; change it with pcs or 'muster apply'`,
-    );
-  const doomed = deletedBy(before.cib, undone).map(({ id }) => id);
-  // A script means its own last command, and that one may have changed nothing.
-  if (asked === undefined && given.yes && !given["dry-run"] && doomed.length > 0)
-    throw new UsageError(
-      `not started: taking back change ${number} deletes ${doomed.join(", ")}; if you mean that, run 'muster undo ${number} --yes'`,
-    );
+  let unfenced: string[] = [];
+  const plan = (now: Snapshot): Order => {
+    const order = undoOrder(now, chosen, all.slice(all.indexOf(chosen) + 1), given.force === true);
+    if (isBlind && order.deletes?.length)
+      throw new NotStarted(
+        `not started: taking back change ${number} deletes ${order.deletes.join(", ")}; if you mean that, run 'muster undo ${number} --yes'`,
+      );
+    const undone = now.cib.clone();
+    for (const { change } of order.stages) change?.(undone);
+    unfenced = given["drop-fencing"] ? [] : unfencedNodes(now.cib, undone, now.time);
+    return order;
+  };
   out(`\nTaking back change ${number}:\n\n`);
-  const verb = (context: PcsContext): Promise<void> =>
-    withoutResources(context, undone, given.force === true, (cib) => {
-      const again = takeBack(chosen, later, cib);
-      if (!again.ok) context.die(`'${again.error}' has been changed meanwhile`);
-    });
-  const job: Job = (where, output) => runAsVerb(where, output, verb);
-  const prediction = await predict(job, env, OUTPUT);
-  if (given["dry-run"] || prediction.code !== 0) return showPrediction(prediction);
-  // The list has said in words what the prediction has as XML.
-  out(predictionText({ ...prediction, configuration: [] }, false));
-  const refusal = given.yes ? null : confirm("\nTake it back? [y/N] ");
-  if (refusal !== null) throw new UsageError(`not started: ${refusal}`);
-  const now = await clusterNow();
-  if (numberOf(now.cib) !== numberOf(before.cib))
-    throw new UsageError("the configuration has changed meanwhile; run the command again");
-  return carryOut(job, given, now, {
-    services: [],
-    done: `Change ${number} is taken back.`,
-    givenUp: () => `Change ${number} has not been taken back.`,
-  });
-}
-
-/** A group or a clone may go while its members run on, so only primitives and bundles count. */
-function deletedBy(cib: Element, wanted: Element): Element[] {
-  return [...cib.ensure("configuration").ensure("resources").walk()].filter(
-    ({ name, id }) => ["primitive", "bundle"].includes(name) && wanted.byId(id, name) === null,
-  );
-}
-
-/** Makes a change whose result is `wanted`. What it deletes is stopped first, since orphans stop in no order. */
-async function withoutResources(
-  context: PcsContext,
-  wanted: Element,
-  force: boolean,
-  change: (cib: Element) => void,
-): Promise<void> {
-  const leaving = deletedBy(await context.cib(), wanted);
-  const originals = leaving.map((each) => each.clone());
-  await stopFirst(context, leaving, force, async () => {
-    const cib = await context.cib();
-    // Their stop is no later change.
-    for (const each of originals) cib.byId(each.id, each.name)?.replaceWith(each);
-    change(cib);
-    await context.pushCib();
-  });
+  const agree = ({ prediction }: Preview): boolean => {
+    // The list has said in words what the prediction has as XML.
+    out(predictionText({ ...prediction, configuration: [] }, false));
+    const loss = `${unfenced.join(", ")} without fencing`;
+    if (
+      unfenced.length > 0 &&
+      (given.yes || confirm(`\nLeave ${loss}? Type 'yes' to remove it: `) !== null)
+    )
+      throw new NotStarted(
+        `not started: this would leave ${loss}. After such a node fails, its services stay down or can run twice. If you mean that, add --drop-fencing`,
+      );
+    const refusal = given.yes ? null : confirm("\nTake it back? [y/N] ");
+    if (refusal !== null) throw new NotStarted(`not started: ${refusal}`);
+    return !given.yes;
+  };
+  return runOrder(plan, given, { isDetailed: true, agree });
 }

@@ -1,4 +1,5 @@
 import { Limits, printable } from "../../internal/base/mod.ts";
+import { serviceNamed } from "../../internal/cib/mod.ts";
 import { liveSource } from "../../internal/command-support/check/mod.ts";
 import { now } from "../../internal/command-support/cluster/mod.ts";
 import {
@@ -61,7 +62,7 @@ class NodeReader {
     this.problems = problems;
     const keys = lines.map(({ resource, id, text }) => `${resource} ${id} ${text}`);
     const fresh = lines.filter((_, at) => !this.#seen.has(keys[at]!));
-    if (this.#seen.size > 0 && fresh.length === Limits.outputLines)
+    if (this.#seen.size > 0 && fresh.length >= Limits.outputLines)
       errOut(`muster logs: some lines of ${node} were skipped, because they come too fast\n`);
     // An incomplete answer must not make old lines look new afterwards.
     const kept = problems.length > 0 ? [...this.#seen].slice(-2 * Limits.outputLines) : [];
@@ -88,29 +89,31 @@ async function showNew(
   return lines.length;
 }
 
-/** The nodes to ask, and this node's name. */
+/** The nodes to ask, this node's name, and the top-level resources of the service. */
 async function nodesFor(
   resource: string,
   only: string | undefined,
-): Promise<{ nodes: string[]; self: string }> {
+): Promise<{ nodes: string[]; self: string; parts: string[] }> {
   if (!isAdministrator())
     throw new UsageError("a service's output can hold secrets; run this as root");
   const source = await liveSource();
   if (!source.ok) throw new UsageError(source.error);
   const working = unpackStatus(source.value.cib, now());
-  if (primitivesNamed(working, resource).length === 0)
+  const service = serviceNamed(source.value.cib, resource);
+  const parts = service ? [service.main, ...service.attached.map(({ id }) => id)] : [resource];
+  if (primitivesNamed(working, parts[0]!).length === 0)
     throw new UsageError(`there is no resource '${resource}'; 'muster status' lists them`);
   const nodes = working.nodes.filter(({ isBundle }) => !isBundle).map(({ name }) => name);
   if (only !== undefined && !nodes.includes(only))
     throw new UsageError(`there is no node '${only}'; choose one of ${nodes.join(", ")}`);
-  return { nodes: only === undefined ? nodes : [only], self: source.value.self };
+  return { nodes: only === undefined ? nodes : [only], self: source.value.self, parts };
 }
 
 export const main = ownCommand({
   forms: {
     "": form({
       args: "SERVICE",
-      about: `Shows what a resource, group or clone has printed on all nodes, in time order: the journal of a
+      about: `Shows what the parts of a service have printed on all nodes, in time order: the journal of a
 unit, the output of a program under ocf:muster:process, and the errors of an agent. It needs root.`,
       options: OPTIONS,
       result: (z) => {
@@ -130,11 +133,18 @@ async function showLogs(given: Given<typeof OPTIONS>): Promise<number> {
   const [resource, most] = [given._[0]!, Number(lines)];
   if (!Number.isInteger(most) || most < 1 || most > Limits.outputLines)
     throw new UsageError(`--lines needs a number from 1 to ${Limits.outputLines}, not '${lines}'`);
-  const { nodes, self } = await nodesFor(resource, only);
+  const { nodes, self, parts } = await nodesFor(resource, only);
   const count = follow ? Limits.outputLines : most;
-  const readers = nodes.map(
-    (node) => new NodeReader(node, () => askOutput({ resource, node, count, fromMs: 0 }, self)),
-  );
+  const ask = async (node: string): Promise<ServiceOutput> => {
+    const all = await Promise.all(
+      parts.map((part) => askOutput({ resource: part, node, count, fromMs: 0 }, self)),
+    );
+    return {
+      lines: all.flatMap(({ lines }) => lines),
+      problems: [...new Set(all.flatMap(({ problems }) => problems))],
+    };
+  };
+  const readers = nodes.map((node) => new NodeReader(node, () => ask(node)));
   if ((await showNew(readers, most, given)) === 0)
     errOut(`muster logs: no lines of ${resource} were found\n`);
   if (!follow) return readers.some(({ problems }) => problems.length > 0) ? 1 : 0;

@@ -32,6 +32,8 @@ export async function main(argv: string[]): Promise<number> {
   const outputRelease = process.env["MUSTER_PCS_OUTPUT"] ?? readDefaults()["MUSTER_PCS_OUTPUT"];
   const env: PcsEnvironment = {
     ...makeEnvironment(invocation),
+    lastFindings: async () =>
+      (await import("../../internal/command-support/cluster/mod.ts")).lastFindings(),
     lastLines: async (failures) =>
       (await import("../../internal/command-support/service-output/mod.ts")).lastLines(failures),
   };

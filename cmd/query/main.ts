@@ -37,6 +37,8 @@ const ANSWERS: {
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
   serviceOutput: async (request) =>
     (await import("../../internal/command-support/service-output/mod.ts")).ownOutput(request),
+  reload: async (request) =>
+    (await import("../../internal/command-support/daily/mod.ts")).reloadHere(request),
   nodeReport: async (request) =>
     (await import("../../internal/command-support/check/mod.ts")).nodeReport(request),
   agentStates: async ({ agents }) =>

@@ -1,4 +1,4 @@
-import { PATIENT } from "../../internal/command-support/cluster/mod.ts";
+import { lastFindings, PATIENT } from "../../internal/command-support/cluster/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { takeQuorumWarning, takeUnsaved } from "../../internal/command-support/program/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
@@ -21,7 +21,10 @@ export async function pcs({ argv, dryRun, files, hideSecrets }: PcsCall): Promis
   };
   const invocation = await readCommandLine(dryRun ? ["--dry-run", ...argv] : argv, output);
   if (typeof invocation === "number") throw await refusal(printed.messages);
-  const env = confined(makeEnvironment(invocation), new Map(Object.entries(files)));
+  const env = confined(
+    { ...makeEnvironment(invocation), lastFindings },
+    new Map(Object.entries(files)),
+  );
   // Only the page hides secrets, and it shows a change as `muster diff` does.
   if (hideSecrets !== undefined)
     env.describeChange = async (before, after) =>

@@ -1,3 +1,4 @@
+import { printable } from "../../internal/base/mod.ts";
 import { PATIENT, showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import {
   complainAs,
@@ -17,6 +18,7 @@ import {
   screenLines,
   withRecent,
 } from "../../internal/command-support/status/mod.ts";
+import { NotStarted } from "../../internal/daily/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 import { type Overview, VERDICT_CODES, verdictOf } from "../../internal/status/mod.ts";
 
@@ -37,8 +39,9 @@ const POLL_MS = 1_000;
 export const main = ownCommand({
   forms: {
     "": form({
-      about: `Shows whether all is well, what to do if not, what happened in the last 24 hours, and what runs
-where. Root also sees the last lines of services that have failed. It changes nothing. Its JSON has
+      args: "[SERVICE]",
+      about: `Shows whether all is well, what to do if not, what happened in the last 24 hours, and where each service
+runs. With SERVICE, it shows and judges only that one, with its parts. Root also sees the last lines of services that have failed. It changes nothing. Its JSON has
 the form of the API's /api/v1/cluster.`,
       options: OPTIONS,
       document: async () => (await import("../../internal/status/mod.ts")).Overview,
@@ -47,6 +50,7 @@ the form of the API's /api/v1/cluster.`,
   },
   examples: {
     "muster status": "see whether all is well",
+    "muster status shop": "see one service with its parts",
     "muster status --wait 300 --quiet": "in a script, go on only when all is well",
   },
   exitCodes: {
@@ -56,18 +60,29 @@ the form of the API's /api/v1/cluster.`,
     3: "unknown, or a wrong command line",
   },
   usageCode: VERDICT_CODES.unknown,
+  refusal: (error) => (error instanceof NotStarted ? error.message : null),
 });
 
 /** The overview as soon as all is well and nothing is under way, or as it is when the time is up. */
-async function whenWell(seconds: number): Promise<Overview> {
+async function whenWell(seconds: number, narrow: Narrow, awaitsAll: boolean): Promise<Overview> {
   for (const endMs = performance.now() + 1000 * seconds; ; await Bun.sleep(POLL_MS)) {
-    const isIdle = (await callEngine("waitIdle", { timeoutMs: POLL_MS }, PATIENT)).ok;
+    const isIdle = !awaitsAll || (await callEngine("waitIdle", { timeoutMs: POLL_MS }, PATIENT)).ok;
     const overview = await readCheckedOverview();
-    if ((isIdle && verdictOf(overview) === "ok") || performance.now() >= endMs) return overview;
+    if ((isIdle && verdictOf((await narrow(overview))[0]) === "ok") || performance.now() >= endMs)
+      return overview;
   }
 }
 
-async function showStatus({ json, nagios, wait }: Given<typeof OPTIONS>): Promise<number> {
+type Narrow = (overview: Overview) => Promise<[Overview, details: string[]]>;
+
+async function showStatus({
+  json,
+  nagios,
+  wait,
+  _: [name],
+}: Given<typeof OPTIONS>): Promise<number> {
+  const narrow: Narrow = async (whole) =>
+    name === undefined ? [whole, []] : (await import("./service.ts")).ofService(whole, name);
   if (!/^\d{1,7}$/.test(wait ?? "0")) throw new UsageError("--wait takes a number of seconds");
   if (json && nagios) throw new UsageError("--json does not go with --nagios; see --help");
   const info = await callEngine("info", {}, PATIENT);
@@ -84,15 +99,14 @@ async function showStatus({ json, nagios, wait }: Given<typeof OPTIONS>): Promis
   }
   const current = await (wait === undefined
     ? readCheckedOverview()
-    : showingProgress(whenWell(Number(wait))));
-  if (nagios) {
-    out(`${nagiosLines(current).join("\n")}\n`);
-    return VERDICT_CODES[verdictOf(current)];
-  }
-  const overview = await withRecent(current);
-  if (json) printJson(overview);
+    : showingProgress(whenWell(Number(wait), narrow, name === undefined)));
+  const [overview, details] = await narrow(nagios ? current : await withRecent(current));
+  if (nagios) out(`${nagiosLines(overview).join("\n")}\n`);
+  else if (json) printJson(overview);
   else {
-    out(`${screenLines(overview, Infinity).join("\n")}\n`);
+    const lines = screenLines(overview, Infinity, name ? ["services", "resources"] : ["services"]);
+    if (details.length > 0) lines.push("", ...details.map((line) => printable(line)));
+    out(`${lines.join("\n")}\n`);
     out(await lastLines(overview.failures));
   }
   return VERDICT_CODES[verdictOf(overview)];

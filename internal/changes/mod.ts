@@ -1,6 +1,6 @@
 export { changeSummary } from "./summary.ts";
 export {
-  isTemporary,
+  isPassing,
   type SavedVersion,
   takeBack,
   type Undoable,

@@ -1,5 +1,5 @@
 /** What a change of the configuration did, for the log. */
-import { sameElement } from "../cib/mod.ts";
+import { jobOfBan, readJobBan, sameElement } from "../cib/mod.ts";
 import { english, messageKey, say } from "../messages/mod.ts";
 import { isSecretSetting, lineWithoutSecrets } from "../secrets/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -71,6 +71,9 @@ function holderOf(element: Element): Element | null {
 }
 
 function differs(before: Element, after: Element): boolean {
+  // A job only renews its ban.
+  if (jobOfBan(after) !== null)
+    return JSON.stringify(readJobBan(before)) !== JSON.stringify(readJobBan(after));
   if (after.parent?.name === "constraints") return !sameElement(before, after);
   const [a, b] = [wordingOf(before), wordingOf(after)];
   return messageKey(a.subject) !== messageKey(b.subject) || !hasSameDetail(a, b);

@@ -7,6 +7,9 @@ import {
   findClusterOption,
   guardsData,
   isApplyStop,
+  isMeasured,
+  jobBansIn,
+  jobOfBan,
   sameElement,
   TEMPORARY_CLIENT,
   writerOf,
@@ -21,6 +24,9 @@ export interface SavedVersion {
 
 /** What one command did. It may have written several versions. */
 export interface Undoable {
+  number: number;
+  /** Less than `number` if the versions between were not saved here, so that it is the sum of several changes. */
+  first: number;
   before: Element;
   after: Element;
   atMs: number;
@@ -47,13 +53,22 @@ export function undoableChanges(versions: readonly SavedVersion[]): Undoable[] {
   return versions.slice(1).flatMap(({ atMs }, at) => {
     const [before, after] = [settings[at]!, settings[at + 1]!];
     if (isSame(before, after)) return [];
-    return { before, after, atMs, guards: guardsIn(versions[at]!.cib) };
+    const [earlier, number] = [before, after].map((cib) => Number(cib.get("epoch"))) as [
+      number,
+      number,
+    ];
+    return { number, first: earlier + 1, before, after, atMs, guards: guardsIn(versions[at]!.cib) };
   });
 }
 
 /** Whether a command wrote this version only as a step: the constraint of a move, or the stop of a restart or deletion. */
-export function isTemporary(cib: Element): boolean {
+function isTemporary(cib: Element): boolean {
   return cib.get("update-client")?.endsWith(TEMPORARY_CLIENT) === true;
+}
+
+/** Whether a move or a restart was under way in this version. */
+export function isPassing(cib: Element): boolean {
+  return isTemporary(cib) || jobBansIn(cib).some((ban) => /^(move|restart)$/.test(jobOfBan(ban)!));
 }
 
 /** Removes a temporary change from all versions that have it. One that has never ended stays a change like any other. */
@@ -138,9 +153,11 @@ function isEmptyHolder(element: Element): boolean {
 }
 
 function isOfProgram(element: Element): boolean {
-  if (element.name === "rsc_location") return writerOf("constraint", element.id) !== null;
+  if (element.name === "rsc_location")
+    return writerOf("constraint", element.id) !== null || jobOfBan(element) !== null;
   if (element.name !== "nvpair") return isApplyStop(element);
   const name = element.get("name") ?? "";
+  if (element.parent!.name === "utilization") return isMeasured(element.parent!.parent!, name);
   if (element.ancestor("node") !== null) return writerOf("attribute", name) !== null;
   if (element.ancestor("crm_config") === null) return false;
   const isOfCluster = ["cluster-name", "last-lrm-refresh"].includes(name);

@@ -1,7 +1,7 @@
 /** Describes a change of the configuration by what the administrator did: "moved web to node2". */
 
 import { isTrue } from "../base/mod.ts";
-import { isApplyStop, writerOf } from "../cib/mod.ts";
+import { isApplyStop, type JobBan, jobOfBan, readJobBan, writerOf } from "../cib/mod.ts";
 import { type Code, type Message, say } from "../messages/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { constraintSummary } from "./constraints.ts";
@@ -179,6 +179,18 @@ function commandOf(name: string, value: string, owner: string | Message): Wordin
   }
 }
 
+function jobBanCommand(job: string, ban: JobBan): NonNullable<Wording["command"]> {
+  const { resource, except, promoted } = ban;
+  const what = promoted ? say("edit.promoted-role", { resource }) : resource;
+  const node = except.join(", ");
+  if (job === "move" || job === "drill" || job === "standby")
+    return [say("edit.moved", { what, node }), say("edit.move-cleared", { what, node })];
+  return [
+    say(except.length === 0 ? "edit.job-stopped" : "edit.job-kept", { what, node, job }),
+    say("edit.job-released", { what, job }),
+  ];
+}
+
 /** `pcs resource move` and `ban` give their constraints these ids. */
 function constraintWording(constraint: Element): Wording {
   const { id } = constraint;
@@ -188,6 +200,8 @@ function constraintWording(constraint: Element): Wording {
     verbs: ADDED,
   };
   const resource = constraint.get("rsc") ?? "";
+  const job = jobOfBan(constraint);
+  if (job !== null) return { ...wording, command: jobBanCommand(job, readJobBan(constraint)) };
   const node = constraint.get("node") ?? constraint.descendants("expression")[0]?.get("value");
   const isPromoted = /^(promoted|master)$/i.test(constraint.get("role") ?? "");
   const what = isPromoted ? say("edit.promoted-role", { resource }) : resource;

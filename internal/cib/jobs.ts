@@ -4,7 +4,7 @@
  */
 import { type Message, say } from "../messages/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { drillConstraintIn } from "./drill-constraint.ts";
+import { jobBansIn } from "./job-bans.ts";
 import { leaseEndMs } from "./lease.ts";
 import { rollingValue } from "./program-state.ts";
 
@@ -18,6 +18,8 @@ export interface Job {
   /** Both are empty if they are not known. */
   user: string;
   node: string;
+  /** The resources that a daily command works on. Any other job concerns the whole cluster. */
+  resources?: readonly string[] | undefined;
 }
 
 export function jobRecordsIn(cib: Element): Element[] {
@@ -30,14 +32,20 @@ export function jobsIn(cib: Element, nowMs: number): Job[] {
     .filter((record) => leaseEndMs(record) > nowMs)
     .map((record): Job => {
       const read = (name: string): string => record.get(name) ?? "";
-      return { id: record.id, kind: read("kind"), user: read("user"), node: read("node") };
+      const resources = record.get("resources")?.split(" ");
+      return {
+        id: record.id,
+        kind: read("kind"),
+        user: read("user"),
+        node: read("node"),
+        resources,
+      };
     });
   const [node = ""] = rollingValue(cib, "pending").split(" ");
   if (!["", "finished", "cancelled"].includes(rollingValue(cib, "state")))
     jobs.unshift({ id: "rolling", kind: "rolling", user: "", node });
-  const move = drillConstraintIn(cib);
-  if (move !== null && leaseEndMs(move) > nowMs)
-    jobs.push({ id: "drill", kind: "drill", user: "", node: "" });
+  const drill = { id: "drill", kind: "drill", user: "", node: "" };
+  if (jobBansIn(cib, drill).some((ban) => leaseEndMs(ban) > nowMs)) jobs.push(drill);
   return jobs;
 }
 
@@ -45,13 +53,20 @@ export function ownerOf({ user, node }: Omit<Job, "id">): string {
   return user && `${user}@${node}`;
 }
 
-/** Names the job that holds the lock; null if none but `own` does. */
-export function otherJob(
-  cib: Element,
-  nowMs: number,
-  own?: Pick<Job, "id" | "kind">,
-): Message | null {
-  const job = jobsIn(cib, nowMs).find(({ id }) => id !== own?.id && id !== own?.kind);
+/** Who asks about the lock. */
+export interface Asker extends Pick<Job, "id" | "kind" | "resources"> {
+  /** It is a person's daily command. A rolling run that has stopped does nothing, and may need just that repair. */
+  isOrder?: boolean;
+}
+
+/** Names the job that holds the lock; null if none but `own` does. Two daily commands may work on different resources. */
+export function otherJob(cib: Element, nowMs: number, own?: Asker): Message | null {
+  const isInTheWay = ({ id, resources }: Job): boolean => {
+    if (id === own?.id || id === own?.kind) return false;
+    if (id === "rolling" && own?.isOrder) return rollingValue(cib, "state") !== "stopped";
+    return !resources || !own?.resources || resources.some((each) => own.resources!.includes(each));
+  };
+  const job = jobsIn(cib, nowMs).find(isInTheWay);
   if (job === undefined) return null;
   if (job.kind === "rolling") return say("work.rolling", { node: job.node });
   const what = say("work.job", { kind: job.kind });

@@ -19,7 +19,6 @@ export { isDatabaseType, isStorageType, primitivesWithData } from "./data.ts";
 export * from "./dates/mod.ts";
 export { type DiffOptions, diffCib, loosenVersion } from "./diff.ts";
 export { cibDigest, diskDigest, spelledDiskDigest } from "./digest.ts";
-export { DRILL_CONSTRAINT, drillConstraint, drillConstraintIn } from "./drill-constraint.ts";
 export { configurationCopy } from "./editor.ts";
 export { type CibFailure, CibFailures } from "./failure.ts";
 export { isLiveGuestConnection } from "./guest-connection.ts";
@@ -27,6 +26,7 @@ export * from "./health-settings.ts";
 export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { familyOf, holdersOf, inherited, namesOf, usualParameters } from "./inheritance.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
+export * from "./job-bans.ts";
 export {
   isJobAttribute,
   type JobReport,
@@ -34,7 +34,15 @@ export {
   parseJobReport,
   printJobReport,
 } from "./job-reports.ts";
-export { JOB_RECORD, type Job, jobRecordsIn, jobsIn, otherJob, ownerOf } from "./jobs.ts";
+export {
+  type Asker,
+  JOB_RECORD,
+  type Job,
+  jobRecordsIn,
+  jobsIn,
+  otherJob,
+  ownerOf,
+} from "./jobs.ts";
 export { type KnownAgent, knownAgent, knownFamily, knownUnit } from "./known-agents.ts";
 export { LEASE_MS, leaseEndMs, leaseUntil } from "./lease.ts";
 export { longParameters, mayHoldTooLong, refuseLongParameters } from "./long-parameters.ts";
@@ -74,6 +82,7 @@ export { patchCib } from "./patch.ts";
 export { type Place, placesOf } from "./places.ts";
 export {
   guardsData,
+  isMeasured,
   isMoveOrBan,
   lastClient,
   ROLLING_SET,

@@ -3,9 +3,11 @@
  * its writer may change it. The CIB does not record writers; they are recognised by the names that
  * they use. booth is not listed, because it keeps its tickets and attributes in the status section.
  */
+import { parseBoolean } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { DRILL_CONSTRAINT } from "./drill-constraint.ts";
-import { DRBD_CONSTRAINT, KNOWN_AGENTS, type WrittenNames } from "./known-agents.ts";
+import { usualParameters } from "./inheritance.ts";
+import { DRILL_CONSTRAINT } from "./job-bans.ts";
+import { DRBD_CONSTRAINT, KNOWN_AGENTS, knownAgent, type WrittenNames } from "./known-agents.ts";
 
 /** The set of cluster properties in which `muster rolling` records its progress. */
 export const ROLLING_SET = "muster-rolling";
@@ -30,6 +32,22 @@ const WRITERS: readonly (WrittenNames & { by: string })[] = [
 /** The program that writes a constraint, attribute or property of this name; null if none is known to. */
 export function writerOf(kind: keyof WrittenNames, name: string): string | null {
   return WRITERS.find((writer) => writer[kind]?.test(name))?.by ?? null;
+}
+
+/** Whether an agent writes this utilization of a resource or node. */
+export function isMeasured(holder: Element, name: string): boolean {
+  if (!["cpu", "host_memory", "hv_memory"].includes(name)) return false;
+  const isNode = holder.name === "node";
+  const writers = isNode
+    ? (holder.ancestor("configuration")?.descendants("primitive") ?? [])
+    : [holder];
+  return writers.some((each) => {
+    const agent = knownAgent(each.get("type") ?? "").measures;
+    if (agent?.ofNodes !== isNode) return false;
+    return (
+      parseBoolean(usualParameters(each)[`${agent.prefix}utilization_${name}`]) ?? agent.byDefault
+    );
+  });
 }
 
 /** Whether a program keeps outdated data from being promoted with the constraint of this id. */

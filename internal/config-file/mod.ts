@@ -14,6 +14,7 @@ export {
   type Planned,
   planFile,
 } from "./plan/plan.ts";
+export { unfencedNodes } from "./plan/protection.ts";
 export { messageText, planText } from "./plan/text.ts";
 export { type Failure, OUTDATED } from "./plan/write.ts";
 export {

@@ -3,15 +3,7 @@
  * daily operation. An export leaves it out, and an apply leaves it alone unless the file sets it.
  * The part that programs write (`cib/program-state.ts`) is left alone even then.
  */
-import { parseBoolean } from "../base/mod.ts";
-import {
-  findClusterOption,
-  isMoveOrBan,
-  knownAgent,
-  ROLLING_SET,
-  usualParameters,
-  writerOf,
-} from "../cib/mod.ts";
+import { findClusterOption, isMeasured, isMoveOrBan, ROLLING_SET, writerOf } from "../cib/mod.ts";
 import { READ_ONLY } from "../pcs/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
@@ -54,21 +46,6 @@ export function hasUnknownWriter(set: Element, name: string): boolean {
   return (
     set.parent?.name === "node" && set.name === "instance_attributes" && !isStateSetting(set, name)
   );
-}
-
-function isMeasured(holder: Element, name: string): boolean {
-  if (!["cpu", "host_memory", "hv_memory"].includes(name)) return false;
-  const isNode = holder.name === "node";
-  const writers = isNode
-    ? (holder.ancestor("configuration")?.descendants("primitive") ?? [])
-    : [holder];
-  return writers.some((each) => {
-    const agent = knownAgent(each.get("type") ?? "").measures;
-    if (agent?.ofNodes !== isNode) return false;
-    return (
-      parseBoolean(usualParameters(each)[`${agent.prefix}utilization_${name}`]) ?? agent.byDefault
-    );
-  });
 }
 
 /** Properties such as `dc-version`, which no file may set. */

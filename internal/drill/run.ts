@@ -1,6 +1,6 @@
 /** Carries out the plan of a drill. */
 import { type Result, shell } from "../base/mod.ts";
-import { DRILL_CONSTRAINT, drillConstraintIn, propertiesOf } from "../cib/mod.ts";
+import { DRILL_CONSTRAINT, jobBansIn, propertiesOf, setJobBans } from "../cib/mod.ts";
 import { placementOf, stoppedSince } from "../forecast/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import {
@@ -22,8 +22,8 @@ import {
   Watch,
 } from "../work/mod.ts";
 import { type FencingPlan, fencingAction, stepOfFencing } from "./fencing.ts";
-import { type Move, moveText, orderMove, stepOfMove, whyNotMove } from "./moves.ts";
-import { nameOf, nodeOf } from "./services.ts";
+import { nameOf, nodeOf } from "./movers.ts";
+import { DRILL, type Move, moveText, orderMove, stepOfMove, whyNotMove } from "./moves.ts";
 
 /** How long a replica may take to catch up after the last switchover. */
 const REPLICA_MS = 120_000;
@@ -74,8 +74,8 @@ export class Drill {
 
   async move(moves: Move[], recoveryMs: number = REPLICA_MS): Promise<void> {
     const [site, lock] = [this.#site, this.#lock];
-    const letGo = (): Promise<Result<null>> => lock.edit((cib) => drillConstraintIn(cib)?.remove());
-    await lock.keep((cib) => [drillConstraintIn(cib) ?? []].flat());
+    const letGo = (): Promise<Result<null>> => lock.edit((cib) => setJobBans(cib, DRILL, [], 0));
+    await lock.keep((cib) => jobBansIn(cib, DRILL));
     try {
       for (const [index, move] of moves.entries()) {
         const start = await this.#clearance(stepOfMove(move), recoveryMs, (now) =>
@@ -85,7 +85,7 @@ export class Drill {
         await this.#moveOne(move, start, recoveryMs).catch(async (failure: unknown) => {
           throw (await this.#turnBack(move, start)) ?? failure;
         });
-        if (moves[index + 1]?.service !== move.service) await letGo();
+        if (moves[index + 1]?.mover !== move.mover) await letGo();
       }
       await this.#recovery(recoveryMs);
     } finally {
@@ -105,14 +105,14 @@ export class Drill {
         `the constraint ${DRILL_CONSTRAINT} could not be written: ${written.error.trim()}`,
       );
     this.#target = move.to;
-    const services = [move.service, ...move.followers];
-    const promotes = services.some(({ promoted }) => promoted);
+    const movers = [move.mover, ...move.followers];
+    const promotes = movers.some(({ promoted }) => promoted);
     const missing: Lacks = ({ working, cib }) => {
-      if (drillConstraintIn(cib) === null)
+      if (jobBansIn(cib, DRILL).length === 0)
         throw new DrillFailure(
           `the constraint ${DRILL_CONSTRAINT} was deleted, as happens when ${move.to} has a fault or the drill stalls; see 'muster status'`,
         );
-      const late = services.find((each) => nodeOf(each, placementOf(working)) !== move.to);
+      const late = movers.find((each) => nodeOf(each, placementOf(working)) !== move.to);
       return late === undefined
         ? lostService(this.#before.working, working)
         : `${nameOf(late)} did not arrive on ${move.to}; see '${shell`pcs resource explain ${late.id}`}'`;
@@ -137,27 +137,23 @@ export class Drill {
    * The cluster moves nothing on a guess, but the drill knows where a service that now misses its
    * check has worked.
    */
-  async #turnBack(
-    { service, followers, from }: Move,
-    start: Snapshot,
-  ): Promise<DrillFailure | null> {
+  async #turnBack({ mover, followers, from }: Move, start: Snapshot): Promise<DrillFailure | null> {
     const [site, lock] = [this.#site, this.#lock];
     const now = await site.look();
-    if (now === null || service.promoted) return null;
-    const ids = new Set([service, ...followers].flatMap(({ primitives }) => primitives));
+    if (now === null || mover.promoted) return null;
+    const ids = new Set([mover, ...followers].flatMap(({ primitives }) => primitives));
     const unproved = new Watch(start.working).unproved(now.working, site.elapsedMs(), ids);
     const why = firstOf(unproved.filter(({ code }) => code === "work.not-healthy"));
-    const isBack = ({ working }: Snapshot): boolean =>
-      nodeOf(service, placementOf(working)) === from;
+    const isBack = ({ working }: Snapshot): boolean => nodeOf(mover, placementOf(working)) === from;
     if (why === null || isBack(now)) return null;
     const written = await lock.edit((cib) =>
-      orderMove(cib, { service, to: from }, lock.leaseEndMs()),
+      orderMove(cib, { mover, to: from }, lock.leaseEndMs()),
     );
     if (!written.ok) return null;
     const lacks: Lacks = (later) => (later.idle && isBack(later) ? null : "it has not arrived");
     const back = await site.showingProgress(until(site, lacks, { withinMs: 0 }));
     return new DrillFailure(
-      `${why}; ${nameOf(service)} ${back.ok ? "was" : "could not be"} moved back to ${from}`,
+      `${why}; ${nameOf(mover)} ${back.ok ? "was" : "could not be"} moved back to ${from}`,
     );
   }
 

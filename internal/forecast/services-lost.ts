@@ -1,17 +1,17 @@
 /** Which services a planned step takes down. */
 import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
 import { placementOf, primitivesNamed, serviceName, stoppedSince } from "./placement.ts";
+import type { Placement } from "./types.ts";
 
 /**
- * The services that run or are promoted in `before`, and on no node in `after`. `intended` are the ids of
+ * The services that run or are promoted in `before`, and on no node in `placement`. `intended` are the ids of
  * resources or tags that may go down. Fence devices do not count, nor does one of a bundle's several replicas.
  */
 export function servicesLost(
   before: WorkingSet,
-  after: WorkingSet,
+  placement: ReadonlyMap<string, Placement>,
   intended: readonly string[] = [],
 ): string[] {
-  const placement = placementOf(after);
   const named = primitivesMeant(before, intended);
   const hasRunningTwin = (part: Resource): boolean =>
     part.parent?.xml.name === "bundle" &&

@@ -37,6 +37,7 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "database-slots-unused.text": "{subject} 有无人读取的复制槽，其日志正在占满磁盘",
   "database-slots-unused.next":
     "请启动该复制槽的消费者。如果它已转到其他节点或不再存在，请在该节点上用 pg_drop_replication_slot 删除该复制槽。",
+  "replica.behind-on": "{subject} 在 {nodes} 上的副本未同步",
   "rejoining.text": "{subject} 正在 {nodes} 上重新加入",
   "rejoining.next":
     "它正在获取缺失的提交，其间由其他节点提供服务。如果持续不结束，请查看该节点上 MariaDB 的日志。",

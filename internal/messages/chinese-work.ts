@@ -19,6 +19,8 @@ export const CHINESE_WORK: Record<keyof typeof ENGLISH_WORK, string> = {
   "work.rolling": "滚动重启尚未结束，当前轮到 {node}；见 'muster rolling status'",
   "work.standby": "{node} 处于待机状态",
   "work.state": "{what}；见 'muster status'",
+  "work.takes-down": "之后将没有节点运行 {lost}",
+  "work.unchecked": "检查不完整，因此以上一次的结果为准：{what}",
   "work.not-healthy": "{resource} 在 {node} 上尚未通过检查：{why}",
   "work.watching": "{resource} 刚刚在 {node} 上启动",
 };

@@ -44,6 +44,7 @@ export const ENGLISH_REPLICATION = {
     "{subject} has replication slots that nobody reads, and their log fills the disk",
   "database-slots-unused.next":
     "Start the slot's consumer. If it has moved to another node or is gone, drop the slot on this node with pg_drop_replication_slot.",
+  "replica.behind-on": "The replica of {subject} on {nodes} is not in sync",
   "rejoining.text": "{subject} is rejoining on {nodes}",
   "rejoining.next":
     "It fetches the commits that it has missed, while the other nodes serve. If this lasts, read MariaDB's log there.",

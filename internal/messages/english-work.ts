@@ -20,6 +20,8 @@ export const ENGLISH_WORK = {
     "a rolling restart has not ended, and it is the turn of {node}; see 'muster rolling status'",
   "work.standby": "{node} is in standby",
   "work.state": "{what}; see 'muster status'",
+  "work.takes-down": "afterwards no node would run {lost}",
+  "work.unchecked": "the check is incomplete, so its last result counts: {what}",
   "work.not-healthy": "{resource} has not passed its check on {node}: {why}",
   "work.watching": "{resource} has only just started on {node}",
 } as const;

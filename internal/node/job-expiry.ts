@@ -1,12 +1,15 @@
 /** The DC clears up after a job that was killed, or whose node was lost. */
 import {
   applyStopsIn,
-  drillConstraintIn,
   JOB_RECORD,
+  jobBansIn,
+  jobOfBan,
   jobRecordsIn,
   LEASE_MS,
   leaseEndMs,
   leaseUntil,
+  readJobBan,
+  servicesOf,
   statesOf,
 } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
@@ -14,11 +17,11 @@ import type { Applied } from "./group/replica.ts";
 import type { Parts } from "./parts.ts";
 
 const CHECK_MS = 2_000;
-/** How long the DC goes on with the move of a dead drill. */
+/** How long the DC goes on with the move of a dead job. */
 const LONGEST_MOVE_MS = 900_000;
 
 function leasedIn(cib: Element): Element[] {
-  return [drillConstraintIn(cib) ?? [], applyStopsIn(cib), jobRecordsIn(cib)].flat();
+  return [jobBansIn(cib), applyStopsIn(cib), jobRecordsIn(cib)].flat();
 }
 
 /** Every member watches, since any may become DC. */
@@ -30,27 +33,48 @@ export function expireJobs(parts: Parts): void {
   const { changes, cib, leadership, nowMs } = parts;
   watchJobs(parts);
   if (!isInCharge(parts)) return;
-  const move = drillConstraintIn(cib);
   const isRecent = jobRecordsIn(cib).some((each) => nowMs < leaseEndMs(each) + LONGEST_MOVE_MS);
-  const leftMs = move !== null && isRecent ? leaseEndMs(move) - nowMs : 0;
-  if (leftMs <= 0) {
-    const expired = leasedIn(cib).filter((each) => leaseEndMs(each) <= nowMs);
-    remove(parts, expired, "its job no longer runs");
-  } else if (leftMs < LEASE_MS / 3 && leadership.state !== "S_IDLE") {
+  const moves = jobBansIn(cib).filter(
+    (ban) => isRecent && leaseEndMs(ban) > nowMs && (isOfDrill(ban) || readJobBan(ban).promoted),
+  );
+  // The record of a dead job says since when its move has been going on.
+  const expired = leasedIn(cib).filter(
+    (each) => leaseEndMs(each) <= nowMs && (each.name !== JOB_RECORD || moves.length === 0),
+  );
+  remove(parts, expired, "its job no longer runs");
+  for (const move of moves) {
+    if (leaseEndMs(move) - nowMs >= LEASE_MS / 3 || leadership.state === "S_IDLE") continue;
     // Without its constraint, a half-made switchover would be turned back.
-    const input = leaseUntil(nowMs + (2 * LEASE_MS) / 3, move!.clone());
+    const input = leaseUntil(nowMs + (2 * LEASE_MS) / 3, move.clone());
     changes.own("client", [{ operation: "replace", scope: "constraints", input }], null, null);
   }
 }
 
-/** A drill's constraint allows only one node. No failover may wait for the drill to notice that this node has failed. */
+function isOfDrill(ban: Element): boolean {
+  return jobOfBan(ban) === "drill";
+}
+
+/** A job's ban allows only some nodes. No failover may wait for the job to notice that one of them has failed. */
 export function releaseFailedMove(parts: Parts, { before, after }: Applied): void {
-  const move = isInCharge(parts) ? drillConstraintIn(after) : null;
-  if (move === null) return;
-  const node = move.first("rule")?.first("expression")?.get("value") ?? "";
-  const known = faultsOf(before, node);
-  if (faultsOf(after, node).some((fault) => !known.includes(fault)))
-    remove(parts, [move], `${node} has had a failure, or is leaving`);
+  for (const ban of isInCharge(parts) ? jobBansIn(after) : []) {
+    const node = readJobBan(ban).except.find((name) => {
+      const known = faultsOf(before, name);
+      return faultsOf(after, name).some(
+        (fault) => !known.includes(fault) && concerns(fault, ban, after),
+      );
+    });
+    if (node !== undefined) remove(parts, [ban], `${node} has had a failure, or is leaving`);
+  }
+}
+
+/** A drill ends at any failure. A person's move must not end because another service keeps failing. */
+function concerns(fault: string, ban: Element, cib: Element): boolean {
+  if (isOfDrill(ban) || !/^(fail-count|#check)-/.test(fault)) return true;
+  const id = ban.get("rsc") ?? "";
+  const service = servicesOf(cib).find(({ main, attached, resources }) =>
+    [main, ...attached.map((each) => each.id), ...resources].includes(id),
+  );
+  return (service?.resources ?? [id]).some((each) => fault.includes(`-${each}`));
 }
 
 function faultsOf(cib: Element, node: string): string[] {

@@ -76,7 +76,6 @@ export {
   ON_FAIL,
   spreadIntervals,
 } from "./resource/operations.ts";
-export { stopFirst } from "./resource/remove.ts";
 export { stateOf } from "./resource/state.ts";
 export { isResource } from "./resource/tree.ts";
 export { type AllowedExpressions, checkRule, ruleSyntaxReport } from "./rule/check.ts";

@@ -1,9 +1,10 @@
 /** What a node does when it is its turn. */
 import { printable } from "../base/mod.ts";
-import { servicesLost, setNodePair } from "../forecast/mod.ts";
+import { placementOf, servicesLost, setNodePair } from "../forecast/mod.ts";
 import type { Facts } from "../status/mod.ts";
 import {
   doubtsOf,
+  fencedSince,
   firstOf,
   type Health,
   healthOf,
@@ -142,7 +143,7 @@ class Turn {
         instances.some((each) => each.node === node),
       );
       if (left !== undefined) return `${left.id} still runs on ${node}`;
-      const lost = servicesLost(start.working, now.working, expendable);
+      const lost = servicesLost(start.working, placementOf(now.working), expendable);
       return lost.length > 0
         ? `no other node has taken over ${lost.join(", ")}`
         : (firstOf(watch.unproved(now.working, machine.elapsedMs())) ?? this.#refusal(now, "stop"));
@@ -199,6 +200,18 @@ class Turn {
     await changeRun(this.#machine, this.#run, nextTurn);
   }
 
+  /** A fencing or a reset during the turn stops the run once. The note then knows of it, so that the run can be resumed. */
+  #requireNoReset(facts: Facts): void {
+    const [{ before, stoppedInBoot }, { bootId }] = [this.#note!, this.#machine];
+    const [fenced] = fencedSince(before, facts);
+    const wasReset = this.#run.action === "restart" && stoppedInBoot !== bootId;
+    if (fenced === undefined && !wasReset) return;
+    const known = { ...this.#note!, before: { ...before, fencing: facts.fencing } };
+    this.#machine.writeNote(wasReset ? { ...known, stoppedInBoot: bootId } : known);
+    const what = fenced === undefined ? `${this.#node} was reset` : `${fenced} was fenced`;
+    throw new TurnFailure(`${what} during the turn; 'muster incident timeline' says why`);
+  }
+
   /** A standby that the administrator had set is left alone. */
   #standby(wanted: boolean | undefined): boolean | undefined {
     return isInStandby(this.#note!.before, this.#node) ? undefined : wanted;
@@ -227,6 +240,7 @@ class Turn {
     const guarded = (now: Snapshot): string | null => {
       if (!isSameStep(this.#run, readRun(now.cib)))
         throw new TurnFailure("the run was stopped or cancelled");
+      if (before !== null && this.#run.step === "recover") this.#requireNoReset(now.facts);
       const trouble = before && troubleSince(before, now.facts);
       if (trouble !== null) throw new TurnFailure(trouble);
       return lacks(now);

@@ -189,6 +189,16 @@ export const CORRECTIONS = {
     "A transition that ends between the two stops can leave it running on the target, unknown.",
     "simulated/operations/former-homes",
   ],
+  unfitMigrationTarget: [
+    'If `migrate_from` answers "not installed", the resource is blocked until a cleanup, because that node\'s agent cannot be trusted to stop it.',
+    "It believes the stop there, and can start a second copy.",
+    "simulated/operations/failed-migration",
+  ],
+  commandedMigration: [
+    "If `migrate_to` fails during `muster move` or `muster standby`, the resource is left running until the command has probed both nodes.",
+    "It stops the resource on both nodes, and starts it again.",
+    "simulated/operations/failed-migration",
+  ],
   migrationAge: [
     "What was done after a failed migration counts as newer if the same DC asked for it later.",
     "It compares two nodes' clocks in whole seconds, and may restart the recovered resource again.",

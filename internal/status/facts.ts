@@ -1,5 +1,5 @@
 import { isTrue } from "../base/mod.ts";
-import { evaluateDate, jobsIn, rollingValue, statesOf } from "../cib/mod.ts";
+import { evaluateDate, jobOfBan, jobsIn, rollingValue, servicesOf, statesOf } from "../cib/mod.ts";
 import { connectivityFaults, nodeHealth } from "../crm-output/mod.ts";
 import { livesOnDisks } from "../fencer/mod.ts";
 import { transientPair } from "../forecast/mod.ts";
@@ -11,6 +11,7 @@ import type { Facts, NodeState } from "./model.ts";
 import { failuresOf } from "./operations.ts";
 import { withPrerequisites } from "./prerequisites.ts";
 import { invalidResources, resourcesOf } from "./resources.ts";
+import { serviceStates } from "./services.ts";
 
 /** All that is known of a node whose engine tells nothing. */
 export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
@@ -23,6 +24,7 @@ export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
     quorate: false,
     maintenance: false,
     nodes: [],
+    services: [],
     resources: [],
     invalid: [],
     moved: [],
@@ -44,6 +46,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     ...plannedWork(working),
     ...acknowledgedIn(working.cib),
     nodes: working.nodes.map((node) => nodeState(working, node)),
+    services: serviceStates({ resources }, servicesOf(working.cib)),
     resources,
     invalid: invalidResources(working),
     moved: movedResources(working),
@@ -74,7 +77,7 @@ function movedResources({ cib, now }: WorkingSet): string[] {
   const locations =
     cib.first("configuration")?.first("constraints")?.elements("rsc_location") ?? [];
   const holding = locations
-    .filter(({ id }) => id.startsWith("cli-"))
+    .filter((each) => each.id.startsWith("cli-") && jobOfBan(each) === null)
     .filter((each) =>
       each.descendants("date_expression").every((date) => evaluateDate(date, { now }) !== "after"),
     );

@@ -3,7 +3,7 @@ import { english, say } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { diskStateText } from "../sbd/mod.ts";
 import { acknowledgementOf } from "./acknowledged.ts";
-import { finding, findingId, gravestFirst, messagesOf } from "./finding.ts";
+import { finding, findingId, gravestFirst, isOfCheck, messagesOf } from "./finding.ts";
 import { byCause } from "./held-down.ts";
 import { FINDINGS, type FindingKind } from "./kinds.ts";
 import { addressesCutOff } from "./link-addresses.ts";
@@ -22,11 +22,17 @@ export function judge(facts: Facts, checked: readonly Finding[] = []): Overview 
   const counting = (all: Finding[]): Finding[] =>
     gravestFirst(all).filter((each) => acknowledgementOf(each, facts) === null);
   const findings = adviseToWait(counting([...current, ...checked]));
+  return { ...assessed(facts, findings), health: gradeOf(counting(current)) };
+}
+
+/** The verdict from these findings, which have the gravest first. */
+export function assessed(facts: Facts, findings: Finding[]): Overview {
   const assessment = assess(facts, findings);
   // This older field has no value for "unknown", and must not say "ok" instead.
   const verdict =
     gradeOf(findings) === "ok" && assessment.overall === "unknown" ? "warning" : gradeOf(findings);
-  return { ...facts, health: gradeOf(counting(current)), verdict, assessment, findings };
+  const health = gradeOf(findings.filter((each) => !isOfCheck(each)));
+  return { ...facts, health, verdict, assessment, findings };
 }
 
 /** A rolling restart brings its node back by itself, and nobody should do that while it is half patched. */

@@ -231,6 +231,33 @@ export const ResourceState = z
   .meta({ id: "Resource" });
 export type ResourceState = z.infer<typeof ResourceState>;
 
+export const ServiceState = z
+  .object({
+    name: z.string(),
+    kind: z
+      .enum(["single", "cloned", "replicated"])
+      .describe("It runs on one node, on several alike, or has one promoted copy"),
+    state: z
+      .enum(["running", "stopped", "down"])
+      .describe("running: it serves. stopped is on purpose, and down is not"),
+    nodes: names.describe("Where its resource, group or clone is active"),
+    promoted: names,
+    servesOn: names.describe("Where its clients arrive: at its addresses, or its promoted copy"),
+    addresses: z.array(z.object({ id: z.string(), ip: z.string().nullable(), nodes: names })),
+    resources: names.describe("The ids of its parts"),
+    copies: z
+      .object({
+        running: z.number().describe("Without those that fail their health check"),
+        configured: z.number(),
+        inSync: z.number().optional().describe("The replicas that are known to be in sync"),
+      })
+      .optional(),
+    needs: names.describe("The disabled resources without which a part of it cannot run"),
+    managed: z.boolean().describe("False in maintenance"),
+  })
+  .meta({ id: "Service" });
+export type ServiceState = z.infer<typeof ServiceState>;
+
 export const Operation = z
   .object({
     resource: z.string(),
@@ -459,6 +486,7 @@ export const Overview = z
       .optional()
       .describe("By id: the causes, nodes and resources to which an acknowledgement is limited"),
     nodes: z.array(NodeState),
+    services: z.array(ServiceState),
     resources: z.array(ResourceState),
     invalid: names.describe("Resources that are ignored, because their configuration is invalid"),
     moved: names.describe("Resources that still have the constraint of a move or ban"),

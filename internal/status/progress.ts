@@ -1,8 +1,10 @@
 /** What is only passing: a start that the cluster is about to make, and a failure that it has repaired. */
 import { INFINITY_SCORE } from "../base/mod.ts";
+import { jobBansIn, readJobBan } from "../cib/mod.ts";
 import { failCount } from "../crm-output/mod.ts";
 import { holdUps } from "../forecast/mod.ts";
-import { decide, type Resource, type WorkingSet } from "../scheduler/mod.ts";
+import { decide, type Resource, unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
+import type { Element } from "../xml/mod.ts";
 import type { Facts, ResourceState } from "./model.ts";
 
 /** Each failure of a resource counts for this long after the last one, so that one that keeps failing stays a warning. */
@@ -26,11 +28,20 @@ export function ageOfFailures(
   return { oldFailures: isBarred ? "barring" : "repaired" };
 }
 
+/** The stop of a `muster restart` ends by itself, so it is no reason to call a service down. */
+function withoutRestartStop(working: WorkingSet): WorkingSet {
+  const isStop = (ban: Element): boolean => readJobBan(ban).except.length === 0;
+  if (!jobBansIn(working.cib).some(isStop)) return working;
+  const cib = working.cib.clone();
+  for (const ban of jobBansIn(cib).filter(isStop)) ban.remove();
+  return unpackStatus(cib, working.options);
+}
+
 /** Adds where the resources that are out of service are about to be started or promoted. This uses up `working`. */
 export function withDueStarts(facts: Facts, working: WorkingSet): Facts {
   const isWaiting = facts.resources.some(({ serving, disabled }) => !serving && !disabled);
   if (!isWaiting || !facts.quorate || facts.dc === null) return facts;
-  const decided = decide(working).working;
+  const decided = decide(withoutRestartStop(working)).working;
   const holdUpOf = holdUps(decided);
   const due = Map.groupBy(
     decided.actions.filter(

@@ -228,6 +228,9 @@ export const OutputRequest = z.object({
 });
 export type OutputRequest = z.infer<typeof OutputRequest>;
 
+/** `node` is the name of the node that is asked. */
+export const ReloadRequest = z.object({ node: Id, resources: z.array(Id).max(100) });
+
 /** `id` tells equal lines apart. */
 const PrintedLine = z.object({
   id: z.string(),
@@ -291,6 +294,10 @@ export interface Questions {
   agent: [input: string, answer: AgentDescription];
   properties: [input: null, answer: ParameterDescription[]];
   log: [input: LogRequest, answer: LogExcerpt];
+  reload: [
+    input: z.infer<typeof ReloadRequest>,
+    answer: { reloaded: string[]; failure: string | null },
+  ];
   serviceOutput: [input: OutputRequest, answer: ServiceOutput];
   nodeReport: [input: z.infer<typeof ReportRequest>, answer: object];
   syncSettings: [input: { request: string; proof: string }, answer: object];

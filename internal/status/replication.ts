@@ -29,10 +29,11 @@ export function replicasBehind({ resources }: Facts): Finding[] {
     if (behind.length === 0) return [];
     const evidence = behind.map((each) => `${each.node}: ${each.evidence}`).join(", ");
     const nodes = behind.map(({ node }) => node);
-    const found = { ...finding("replica-behind", id, [], evidence), nodes };
+    const plain = finding("replica-behind", id);
+    const text = say("replica.behind-on", { subject: id, nodes: nameList(nodes) });
+    const found = { ...plain, ...sentencesOf({ ...messagesOf(plain), text }, evidence), nodes };
     if (!behind.some((each) => each.hindrance ?? each.lagBytes !== undefined)) return found;
     const reasons = behind.map((each) => say("replica.on", { node: each.node, what: why(each) }));
-    const { text } = messagesOf(found);
     const broken = behind.find(({ hindrance }) => serving && hindrance?.task === "start");
     const next = broken
       ? say("replica.next-broken", {

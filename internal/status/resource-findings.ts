@@ -31,13 +31,30 @@ export function* ofInstances({ nodes }: Facts, resource: ResourceState): Generat
     yield finding("promotions-missing", id);
 }
 
-/** A service that somebody has stopped is easily forgotten. A disabled fence device has findings of its own. */
-export function ofDisabled({ resources }: Facts): Finding[] {
+/** A service that somebody has stopped is easily forgotten, so each has one notice. A disabled fence device has findings of its own. */
+export function ofDisabled({ resources, services }: Facts): Finding[] {
   const stopped = resources.filter(
     (each) => each.disabled && each.instances.length === 0 && nounOf(each) === "resource",
   );
-  const ids = new Set(stopped.map(({ id, disabledBy }) => disabledBy ?? id));
-  return [...ids].map((id) => finding("disabled", id, ["resource", "enable", id]));
+  const owners = services.filter(({ state }) => state === "stopped");
+  const holder = ({ id, disabledBy }: ResourceState): string => disabledBy ?? id;
+  const ownerOf = (part: ResourceState): string[] | string =>
+    owners.find((each) => each.resources.includes(part.id))?.resources ?? holder(part);
+  return [...Map.groupBy(stopped, ownerOf)].map(([parts, all]) => {
+    // The program comes first among a service's parts.
+    const ids = [
+      ...new Set(all.sort((a, b) => parts.indexOf(a.id) - parts.indexOf(b.id)).map(holder)),
+    ];
+    return finding("disabled", ids[0], ["resource", "enable", ...ids]);
+  });
+}
+
+/** The addresses of a service that somebody has stopped rest with it. */
+function restsWithService({ services }: Facts, { id }: ResourceState): boolean {
+  return services.some(
+    ({ state, needs, resources }) =>
+      state === "stopped" && needs.length === 0 && resources.includes(id),
+  );
 }
 
 export function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {
@@ -65,7 +82,8 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   const detail = holdUp && cause ? clauses([cause, holdUp])! : (holdUp ?? cause);
   yield* ofChecks(resource, facts);
   const isTold = kind === "under-way" && failsItsChecks(resource);
-  if (kind !== null && !isTold && !(kind === "not-running" && facts.stopAll))
+  const rests = kind === "not-running" && (facts.stopAll || restsWithService(facts, resource));
+  if (kind !== null && !isTold && !rests)
     yield {
       ...finding(kind, id, blamed && !isDue ? [nounOf(resource), "cleanup", id] : [], detail),
       ...(blamed && !isDue && { causes: causesOf(facts, id) }),

@@ -2,6 +2,7 @@
 
 import { isTrue, shell } from "../base/mod.ts";
 import { editMessage, isResource, isSetting, type Wording, wordingOf } from "../changes/mod.ts";
+import { jobOfBan, readJobBan } from "../cib/mod.ts";
 import { clearCommand } from "../crm-output/mod.ts";
 import { lifetimeEnd } from "../explain/mod.ts";
 import { type Message, say } from "../messages/mod.ts";
@@ -129,6 +130,9 @@ function pair(element: Element): Identity {
 
 function constraint(element: Element): Identity {
   const { id } = element;
+  // A job renews its ban every few seconds, and takes it back itself.
+  if (jobOfBan(element) !== null)
+    return { name: `constraint ${id}`, value: JSON.stringify(readJobBan(element)), undo: null };
   return {
     name: `constraint ${id}`,
     value: [...element.walk()].map(attributesOf).filter(Boolean).join(" "),

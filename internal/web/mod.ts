@@ -6,7 +6,7 @@ export { FORMS, type FormName } from "./forms/table.ts";
 export type { Frame } from "./frame.ts";
 export { render } from "./layout.tsx";
 export { headline, tallies } from "./summary.ts";
-export { terminalLines } from "./terminal.ts";
+export { type Table, terminalLines } from "./terminal.ts";
 export { ChangeView, DoneView, DryRunView, FileDryRunView } from "./views/change.tsx";
 export { ConfigurationView } from "./views/configuration.tsx";
 export { DependenciesView } from "./views/dependencies.tsx";

@@ -1,6 +1,12 @@
 import { styleText } from "node:util";
 import { printable } from "../base/mod.ts";
-import { type Finding, type Overview, type ResourceState, rowOf } from "../status/mod.ts";
+import {
+  type Finding,
+  type Overview,
+  type ResourceState,
+  rowOf,
+  type ServiceState,
+} from "../status/mod.ts";
 import { downtimeText, stamp } from "../timeline/mod.ts";
 import { commandLine } from "./command-line.ts";
 import { fillIn } from "./frame.ts";
@@ -29,6 +35,7 @@ const MOST_INCIDENTS = 10;
 const MOST_DOWNTIMES = 3;
 
 type Cell = { text: string; tone?: Tone };
+export type Table = "services" | "resources";
 export interface Screen {
   columns: number;
   rows: number;
@@ -37,14 +44,28 @@ export interface Screen {
   localOffset?: (epochSeconds: number) => number;
 }
 
-/** The page's first screen as lines. */
-export function terminalLines(overview: Overview, screen: Screen): string[] {
+/** The page's first screen as lines. Its table has the services, the resources on each node, or both. */
+export function terminalLines(
+  overview: Overview,
+  screen: Screen,
+  tables: Table[] = ["resources"],
+): string[] {
   const { name, seenFrom, verdict, findings, resources } = overview;
+  const [ofResources, ...tallies] = counts(overview);
   const shown = causeFirst(findings).slice(0, Math.max(1, screen.rows / 8));
   const lines: Cell[][] = [
     [{ text: `${name || "muster"}, seen from ${seenFrom}`, tone: "notice" }],
     [{ text: headline(overview), tone: verdict }],
-    [{ text: counts(overview).join(", ") }],
+    [
+      {
+        text: [
+          (ofResources && tables[0] === "services" ? serviceCount(overview) : ofResources) ?? [],
+          tallies,
+        ]
+          .flat()
+          .join(", "),
+      },
+    ],
     [],
     ...shown.flatMap(findingLines),
     ...more(findings.length - shown.length),
@@ -53,11 +74,14 @@ export function terminalLines(overview: Overview, screen: Screen): string[] {
   if (recent.length > 0) lines.push(...(findings.length > 0 ? [[]] : []), ...recent);
   if (overview.engine === "running") {
     if (findings.length > 0 || recent.length > 0) lines.push([]);
+    if (tables.includes("services"))
+      lines.push(...serviceTable(overview), ...(tables.length > 1 ? [[]] : []));
     const room = Math.max(1, screen.rows - lines.length - 3);
-    lines.push(
-      ...placement(overview, inOrder(resources, overview, room).slice(0, room), screen.columns),
-      ...more(resources.length - room),
-    );
+    if (tables.includes("resources"))
+      lines.push(
+        ...placement(overview, inOrder(resources, overview, room).slice(0, room), screen.columns),
+        ...more(resources.length - room),
+      );
   }
   const paint = ({ text, tone }: Cell): string =>
     screen.color && tone
@@ -106,6 +130,56 @@ function recentLines({ recent = [] }: Overview, { rows, localOffset }: Screen): 
   ];
 }
 
+function serviceCount({ services }: Overview): string {
+  const wanted = services.filter(({ state }) => state !== "stopped");
+  const serving = wanted.filter(({ state }) => state === "running");
+  return `${serving.length} of ${wanted.length} services serve`;
+}
+
+function serviceTable({ services }: Overview): Cell[][] {
+  const rows = services.map((service): Cell[] => {
+    const { name, state, servesOn, addresses, managed } = service;
+    const on: Cell =
+      state === "running"
+        ? { text: servesOn.join(", "), tone: "ok" }
+        : state === "down"
+          ? { text: "DOWN", tone: "critical" }
+          : { text: state, tone: "notice" };
+    const isSpread = new Set(addresses.map(({ nodes }) => `${nodes}`)).size > 1;
+    const shown = addresses.map(({ id, ip, nodes }) =>
+      isSpread ? `${ip ?? id} (${nodes.join(", ") || "stopped"})` : (ip ?? id),
+    );
+    const remark: Cell = { text: managed ? "" : "not managed", tone: "notice" };
+    return [{ text: name }, on, { text: shown.join(", ") }, { text: copiesText(service) }, remark];
+  });
+  const head = ["service", "on", "address", "copies", ""].map((text) => ({ text }));
+  return rows.length === 0 ? [] : aligned([head, ...rows]);
+}
+
+function copiesText({ copies, promoted, state }: ServiceState): string {
+  if (copies === undefined || state === "stopped") return "";
+  const { running, configured, inSync } = copies;
+  if (inSync === undefined) return `${running} of ${configured}`;
+  const standbys = Math.max(0, running - promoted.length);
+  const count = `${standbys} standby${standbys === 1 ? "" : "s"}`;
+  return inSync === 0
+    ? count
+    : inSync === standbys
+      ? `${count} in sync`
+      : `${count}, ${inSync} in sync`;
+}
+
+function widthsOf(table: Cell[][]): number[] {
+  return table[0]!.map((_, i) => GAP + Math.max(...table.map((row) => row[i]?.text.length ?? 0)));
+}
+
+function aligned(table: Cell[][]): Cell[][] {
+  const widths = widthsOf(table);
+  return table.map((row) =>
+    row.map((cell, i) => ({ ...cell, text: cell.text.padEnd(widths[i]!) })),
+  );
+}
+
 function stateCell(state: State | null | undefined, node?: string): Cell {
   return state ? { text: node ? `${node} ${state}  ` : state, tone: TONES[state] } : { text: "" };
 }
@@ -128,14 +202,8 @@ function placement(overview: Overview, resources: ResourceState[], columns: numb
       jobCell(each) ?? stateCell(idleState(each)),
     ]),
   ];
-  const widths = table[0]!.map(
-    (_, i) => GAP + Math.max(...table.map((row) => row[i]?.text.length ?? 0)),
-  );
-  if (widths.reduce((a, b) => a + b) <= columns) {
-    return table.map((row) =>
-      row.map((cell, i) => ({ ...cell, text: cell.text.padEnd(widths[i]!) })),
-    );
-  }
+  const widths = widthsOf(table);
+  if (widths.reduce((a, b) => a + b) <= columns) return aligned(table);
   return resources.map((each) => [
     { text: each.id.padEnd(widths[0]!) },
     stateCell(idleState(each)),

@@ -4,11 +4,24 @@
 
 import { withoutInstance } from "../base/mod.ts";
 import { aboutOf } from "../check/mod.ts";
-import { type Job, otherJob } from "../cib/mod.ts";
+import { type Asker, otherJob, servicesOf } from "../cib/mod.ts";
 import { missMessage } from "../events/mod.ts";
-import { type Forecast, servicesLost, warningMessage } from "../forecast/mod.ts";
+import {
+  type Forecast,
+  placementOf,
+  primitivesNamed,
+  servicesLost,
+  warningMessage,
+} from "../forecast/mod.ts";
 import { joined, type Message, say } from "../messages/mod.ts";
-import { type Finding, isOfCheck, judge, replicasBehind } from "../status/mod.ts";
+import {
+  type Finding,
+  isOfCheck,
+  judge,
+  leavesUnknown,
+  messagesOf,
+  replicasBehind,
+} from "../status/mod.ts";
 import { type Absence, absenceOf, whyLastReplica } from "./absence.ts";
 import { messageOf } from "./recovery.ts";
 import { isUp, type Snapshot, servicesIn } from "./snapshot.ts";
@@ -28,18 +41,23 @@ export interface Step {
   /** The resources or tags that may be down while the node is. */
   expendable?: readonly string[];
   /** The job that asks, if it holds the lock. */
-  job?: Pick<Job, "id" | "kind"> | undefined;
+  job?: Asker | undefined;
+  ignoresLock?: boolean;
 }
 
-type Question = Snapshot & Required<Omit<Step, "job">> & Pick<Step, "job"> & { absence(): Absence };
+type Question = Snapshot &
+  Required<Omit<Step, "job" | "ignoresLock">> &
+  Pick<Step, "job" | "ignoresLock"> & { absence(): Absence };
 type Objection = (question: Question) => Message | null;
 
+type Kinds = Step["kind"][];
+
 /**
- * Each objection, the steps that it refuses, and those that it only warns of. A change may be the
- * repair.
+ * Each objection, the steps that it refuses, those that it only warns of, and those that need the
+ * user's consent. A change may be the repair.
  */
-const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["kind"][]][] = [
-  [locked, ["move", "drain", "stop", "fence", "change"]],
+const OBJECTIONS: readonly [Objection, refuses: Kinds, warns?: Kinds, asks?: Kinds][] = [
+  [locked, ["move", "drain", "stop", "fence", "change", "order"]],
   [critical, ["move", "drain", "fence"], ["change"]],
   [replicaBehind, ["move", "drain", "fence"], ["change"]],
   [promotesStale, ["order"]],
@@ -51,8 +69,11 @@ const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["ki
   [noOtherPlace, ["drain", "stop"]],
   [lastReplica, ["drain", "stop", "fence"]],
   [noHealthyPlace, ["move", "drain", "stop", "fence"]],
+  [failsThere, ["order"]],
+  [takesDown, [], [], ["order"]],
   [dataStaysBehind, ["move", "drain", "fence", "order"]],
   [foundByCheck, ["move", "drain", "stop", "fence", "return", "order"]],
+  [unchecked, [], ["order"]],
 ];
 
 /**
@@ -62,21 +83,21 @@ const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["ki
 export function* objections(
   now: Snapshot,
   step: Step,
-  which: "refusals" | "warnings" = "refusals",
+  which: "refusals" | "warnings" | "questions" = "refusals",
 ): Generator<Message> {
   const { kind, node = "", forecast = null, expendable = [] } = step;
   const { resources = servicesIn(now, expendable) } = step;
   let known: Absence | undefined;
   const absence = (): Absence => (known ??= absenceOf(now, node, kind === "fence"));
-  for (const [objection, refuses, warns = []] of OBJECTIONS) {
-    if (!(which === "refusals" ? refuses : warns).includes(kind)) continue;
+  for (const [objection, refusals, warnings = [], questions = []] of OBJECTIONS) {
+    if (!{ refusals, warnings, questions }[which].includes(kind)) continue;
     const found = objection({ ...now, ...step, node, forecast, expendable, resources, absence });
     if (found !== null) yield found;
   }
 }
 
-function locked({ cib, time, job }: Question): Message | null {
-  return otherJob(cib, time.nowMs, job);
+function locked({ cib, time, job, ignoresLock }: Question): Message | null {
+  return ignoresLock ? null : otherJob(cib, time.nowMs, job);
 }
 
 function critical({ facts }: Question): Message | null {
@@ -132,7 +153,7 @@ function needed({ facts, kind, node, absence }: Question): Message | null {
 }
 
 function noOtherPlace({ working, node, expendable, absence }: Question): Message | null {
-  const lost = servicesLost(working, absence().after, expendable);
+  const lost = servicesLost(working, placementOf(absence().after), expendable);
   return lost.length === 0 ? null : say("work.no-place", { node, lost });
 }
 
@@ -162,6 +183,49 @@ function noHealthyPlace(question: Question): Message | null {
   return null;
 }
 
+/** The clients of a service that passes its check would arrive on a node where it does not. */
+function failsThere(question: Question): Message | null {
+  const { facts } = question;
+  for (const { resources, servesOn } of facts.services) {
+    const parts = facts.resources.filter(({ id }) => resources.includes(id));
+    const reports = parts.flatMap(({ id, checks = [] }) =>
+      checks.flatMap((each) => (each.state === "failing" ? { ...each, resource: id } : [])),
+    );
+    if (reports.length === 0 || reports.some(({ node }) => servesOn.includes(node))) continue;
+    // A copy that only restarts there gets no clients.
+    const moving = parts.flatMap(({ id, cloned }) => arrivalsOf(question, id, cloned));
+    const found = reports.find(({ node }) => moving.includes(node));
+    if (found)
+      return say("work.not-healthy", {
+        resource: found.resource,
+        node: found.node,
+        why: missMessage(found.miss),
+      });
+  }
+  return null;
+}
+
+/** A service counts as named if one of its parts is. */
+function takesDown({ working, cib, forecast, expendable }: Question): Message | null {
+  if (forecast === null) return null;
+  const after = new Map(forecast.placement.map((each) => [each.resource, each]));
+  const ending = forecast.outages.flatMap(({ resource, to }) => (to === null ? resource : []));
+  const ids = servicesLost(working, after, expendable)
+    .map((name) => name.split(" ")[0]!)
+    .filter((id) => ending.includes(id))
+    .flatMap((id) => primitivesNamed(working, id).flatMap((each) => [each.xml.id, each.top().id]));
+  const lost = servicesOf(cib)
+    .filter(({ resources }) => resources.some((id) => ids.includes(id)))
+    .filter(({ resources }) => !resources.some((id) => expendable.includes(id)));
+  return lost.length === 0 ? null : say("work.takes-down", { lost: lost.map(({ name }) => name) });
+}
+
+/** The check keeps the last findings of a node that does not answer, but newer ones may be missing. */
+function unchecked({ checked = [] }: Question): Message | null {
+  const found = checked.find(leavesUnknown);
+  return found === undefined ? null : say("work.unchecked", { what: messagesOf(found).text });
+}
+
 /** The nodes to which the step can send services. */
 function targetsOf({ facts, kind, node }: Question): string[] {
   const others = facts.nodes.filter(({ name, state }) => name !== node && state === "online");
@@ -169,13 +233,13 @@ function targetsOf({ facts, kind, node }: Question): string[] {
 }
 
 /** The nodes on which an order starts or promotes a resource that it takes from its place. A first start has nothing to lose. */
-function arrivalsOf({ forecast }: Question, id: string): string[] {
+function arrivalsOf({ forecast }: Question, id: string, onlyPromotions = false): string[] {
   const nodesOf = (...actions: string[]): string[] =>
     (forecast?.steps ?? []).flatMap(({ action, resource, node, anyway }) =>
       !anyway && actions.includes(action) && withoutInstance(resource ?? "") === id ? node : [],
     );
   const isTaken = nodesOf("stop", "demote", "migrate_to").length > 0;
-  return isTaken ? nodesOf("start", "promote", "migrate_from") : [];
+  return isTaken ? nodesOf("promote", ...(onlyPromotions ? [] : ["start", "migrate_from"])) : [];
 }
 
 function lastReplica(question: Question): Message | null {

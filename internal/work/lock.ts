@@ -3,7 +3,15 @@
  * it.
  */
 import { err, ok, type Result } from "../base/mod.ts";
-import { JOB_RECORD, type Job, LEASE_MS, leaseUntil, otherJob, sameElement } from "../cib/mod.ts";
+import {
+  type Asker,
+  JOB_RECORD,
+  type Job,
+  LEASE_MS,
+  leaseUntil,
+  otherJob,
+  sameElement,
+} from "../cib/mod.ts";
 import { english } from "../messages/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { Clock } from "./until.ts";
@@ -39,34 +47,43 @@ export interface Lock extends Job {
   keep(leased: (cib: Element) => Element[]): Promise<unknown>;
 }
 
+interface LockRequest extends Omit<Asker, "id"> {
+  store: Store;
+  runner: Runner;
+  force?: boolean;
+}
+
 /**
  * Runs `work` while it holds the lock; the error says why it has not begun. A job writes its own record and then
  * looks for others, so of two that begin together, at most one goes on. With `force`, it goes on in any case.
  */
 export async function withLock<T>(
-  {
-    store,
-    runner,
-    kind,
-    force = false,
-  }: { store: Store; runner: Runner; kind: string; force?: boolean },
+  { store, runner, kind, force = false, ...scope }: LockRequest,
   work: (lock: Lock) => Promise<T>,
 ): Promise<Result<T>> {
   const { user, node, pid } = runner;
   const job = { id: `muster-job-${node}-${pid}`, kind, user, node };
+  const { resources } = scope;
+  const record = resources ? { ...job, resources: resources.join(" ") } : job;
   let leased: (cib: Element) => Element[] = () => [];
   let last = Promise.resolve<Result<null>>(ok(null));
-  const edit: Lock["edit"] = (change) => (last = last.then(() => amend(store, change)));
+  const edit: Lock["edit"] = (change) => {
+    const done = last.then(() => amend(store, change));
+    // A change that throws must not keep the later ones from being made.
+    last = done.catch(() => ok(null));
+    return done;
+  };
   let [leaseMs, renewedMs] = [LEASE_MS, runner.elapsedMs()];
   const leaseEndMs = (): number => runner.nowMs() + leaseMs;
   const extend = (element: Element): Element => leaseUntil(leaseEndMs(), element);
   const recordIn = (cib: Element): Element | null => cib.ensure("status").child(JOB_RECORD, job.id);
   const sign = (cib: Element): Element =>
-    extend(recordIn(cib) ?? cib.ensure("status").append(new Element(JOB_RECORD, job)));
+    extend(recordIn(cib) ?? cib.ensure("status").append(new Element(JOB_RECORD, record)));
   const whyNot = async (): Promise<string | null> => {
     const read = await store.read();
     if (!read.ok) return read.error;
-    const other = force ? null : otherJob(read.value, runner.nowMs(), { id: job.id, kind: "" });
+    const own = { ...scope, id: job.id, kind: "" };
+    const other = force ? null : otherJob(read.value, runner.nowMs(), own);
     return other && english(other);
   };
   // A record that is bound to lose would disturb the holder's next step.
@@ -98,7 +115,7 @@ export async function withLock<T>(
   }
 }
 
-async function amend(store: Store, change: (cib: Element) => void): Promise<Result<null>> {
+export async function amend(store: Store, change: (cib: Element) => void): Promise<Result<null>> {
   const read = await store.read();
   if (!read.ok) return read;
   const cib = read.value.clone();

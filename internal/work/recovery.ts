@@ -21,14 +21,17 @@ import { isInStandby, isUp, type Snapshot, servicesIn } from "./snapshot.ts";
 import { type Site, until, untilChecked } from "./until.ts";
 
 /**
- * The cluster before a job. It is stored, and release 0.4.0 stored it without the check's findings.
+ * The cluster before a job. It is stored, and earlier releases stored it without the services or the check's findings.
  */
 export const Health = Overview.omit({
   health: true,
   verdict: true,
   assessment: true,
   findings: true,
-}).extend({ checked: z.array(Finding).optional() });
+}).extend({
+  checked: z.array(Finding).optional(),
+  services: Overview.shape.services.default([]),
+});
 export type Health = z.infer<typeof Health>;
 
 export function healthOf({ facts, checked }: Snapshot): Health {
@@ -146,6 +149,18 @@ export function newInCheck(before: Health, { facts, checked }: Snapshot): Findin
   return judge(facts, checked).findings.filter(isOfCheck).filter(isNew);
 }
 
+/** The nodes that have been fenced since `before`, unless that was due then. A node may be back already. */
+export function fencedSince(before: Facts, now: Facts): string[] {
+  const known = before.fencing.history.map(({ id }) => id);
+  const wasUp = (name: string): boolean =>
+    before.nodes.some((node) => node.name === name && isPresent(node));
+  const fenced = now.fencing.history.filter(
+    ({ id, target, action, state }) =>
+      action !== "on" && state === "success" && !known.includes(id) && wasUp(target),
+  );
+  return [...new Set(fenced.map(({ target }) => target))];
+}
+
 /** The first thing that has failed since `before` on a node that `counts`; null if nothing has. */
 export function troubleSince(
   before: Facts,
@@ -156,7 +171,10 @@ export function troubleSince(
   const failure = failuresSince(before.failures, now.failures).findLast(({ resource, node }) =>
     counts(before.nodes.some(({ name }) => name === resource) ? resource : node),
   );
-  if (failure !== undefined) return failureText(failure);
+  if (failure !== undefined)
+    return `${failureText(failure)}${failure.action === "migrate_to" ? ", so the cluster restarts it" : ""}`;
+  const [fenced] = fencedSince(before, now).filter(counts);
+  if (fenced !== undefined) return `${fenced} was fenced`;
   const membersUp = ({ nodes }: Facts): string[] =>
     nodes.filter((node) => node.type === "member" && isPresent(node)).map(({ name }) => name);
   const stillUp = membersUp(now);

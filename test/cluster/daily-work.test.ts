@@ -90,7 +90,11 @@ test("an undo after a restart does not stop the service", async () => {
 test("a standby that leaves a service down says so, and can be undone", async () => {
   expect(outcome("standby node1")).toBe("0 node1 is in standby, and runs nothing.");
   expect(await server()).toBe("node2");
-  const { code, output } = run("muster standby node2");
+  expect(run("muster standby node2")).toMatchObject({
+    code: 2,
+    output: expect.stringMatching(/no node would run web, db, slow.*--yes/),
+  });
+  const { code, output } = run("muster standby node2 --yes");
   expect([code, output]).toEqual([1, expect.stringContaining("web is DOWN")]);
   expect(run("muster undo --yes").code).toBe(0);
   expect(await server()).toBe("node2");
@@ -121,7 +125,6 @@ test("the status names the tool that has made a temporary change by its usual na
 test.each([
   ["web", "--all"],
   ["web", "app"],
-  ["app", "web"],
   ["--all", "node1"],
   ["node1", "--all"],
   ["node1", "db"],
@@ -164,7 +167,7 @@ test("a move that is given up leaves no constraint, and says so last", () => {
 });
 
 test("an interrupted restart or stop gives no passing state as its outcome", () => {
-  expect(interrupted("restart slow", "INT", "stopped").steps.at(-1)).toContain(
+  expect(interrupted("restart slow", "INT", "cli-ban").steps.at(-1)).toContain(
     "may not have been restarted",
   );
   expect(run("crm_resource --wait; crm_resource -r slow -W").output).toContain("is running");
@@ -178,7 +181,8 @@ test("an interrupted restart or stop gives no passing state as its outcome", () 
 test("what needs a stopped service is stopped, not down", () => {
   run(`pcs resource create front ocf:pacemaker:Dummy; pcs constraint order web then front
     crm_resource --wait`);
-  const { code, output } = run("muster stop web");
+  expect(run("muster stop web").output).toContain("no node would run front");
+  const { code, output } = run("muster stop web --yes");
   run("pcs resource enable web; pcs resource delete front");
   expect([code, output]).toEqual([
     0,
@@ -200,7 +204,7 @@ test("undoing the creation of a group stops its members in order, unless it is u
   run("muster maintenance --all");
   const refused = run(`muster undo ${number} --yes`);
   run("muster unmaintenance --all");
-  expect(refused.output).toContain("Cannot stop resources 'disk', 'user'");
+  expect(refused.output).toContain("cannot stop disk, user");
   expect(run(`muster undo ${number} --yes`).code).toBe(0);
   expect(
     logOf("node1")
@@ -215,6 +219,45 @@ test("undoing a delete needs consent, and brings the service back running", asyn
   expect(run("muster undo").code).toBe(2);
   expect(await server()).toBeNull();
   expect(outcome("undo --yes")).toBe(`0 web runs on ${await server()}.`);
+});
+
+test("an undo takes the fencing away only if that is said", () => {
+  run(
+    "pcs stonith delete fence --force; pcs stonith create fence fence_sandbox pcmk_host_list=node1,node2 pcmk_delay_max=5",
+  );
+  const { number } = JSON.parse(run("muster undo --list --json").output).changes.at(-1);
+  expect(run(`muster undo ${number} --yes`)).toMatchObject({
+    code: 2,
+    output: expect.stringContaining("--drop-fencing"),
+  });
+  expect(run(`muster undo ${number} --yes --drop-fencing`).code).toBe(0);
+  expect(run("muster undo --yes; pcs stonith config fence").code).toBe(0);
+});
+
+test("a command names its change for an undo, and a standby until the reboot can be ended", () => {
+  const { change } = JSON.parse(run("muster standby node2 --json").output);
+  expect(JSON.parse(run("muster standby node2 --json").output).change).toBeUndefined();
+  expect(run(`muster undo ${change} --yes`).output).toContain("put node2 in");
+  run("crm_standby -N node2 -l reboot -v on; sleep 2");
+  expect(outcome("unstandby node2")).toBe("0 node2 is online.");
+});
+
+test("the status shows one service, and the metrics have all", () => {
+  const { code, output: stdout } = run("muster status web");
+  expect([code < 2, stdout]).toEqual([
+    true,
+    expect.stringMatching(/\nweb +node\d.*\napp +.*started/s),
+  ]);
+  expect(stdout).not.toContain("db");
+  expect(run("muster status wbe")).toMatchObject({
+    code: 3,
+    output: expect.stringContaining("did you mean 'web'"),
+  });
+  const metrics = run(
+    "pcs node attribute node1 db_password=hunter2; echo null | muster look metrics",
+  ).output;
+  expect(metrics).toContain('muster_service_state{service=\\"web\\",state=\\"running\\"} 1');
+  expect(metrics).not.toContain("hunter2");
 });
 
 test("a start that fails says so once, and names the cleanup", () => {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, setDefaultTimeout, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ownCommands } from "../../cmd/commands.ts";
+import { commands, ownCommands } from "../../cmd/commands.ts";
 import { ownPages } from "../../cmd/manual/own-pages.ts";
 import { optionRows, visibleForms } from "../../internal/command-support/program/mod.ts";
 import { schemaOf } from "../../internal/command-support/program/result-schema.ts";
@@ -145,6 +145,7 @@ const RUNS: Record<string, [string, ...number[]]> = {
   top: ["", 0],
   maintenance: ["web --dry-run", 0],
   move: ["web --dry-run", 0],
+  reload: ["web --dry-run", 0],
   restart: ["web --dry-run", 0],
   standby: ["node2 --dry-run", 0],
   start: ["web --dry-run", 0],
@@ -153,6 +154,51 @@ const RUNS: Record<string, [string, ...number[]]> = {
   unstandby: ["node2 --dry-run", 0],
   undo: ["--list", 0],
 };
+
+/** What a command that declares no step must leave as it is. */
+function placed(): string {
+  const line =
+    "for part in nodes resources constraints; do cibadmin -Q -o $part; done; crm_resource";
+  return cluster.exec("node1", "sh", "-c", line).output;
+}
+
+/** A real run of each command that declares a step. A sandbox has no machines to add or remove. */
+const WORK: Record<string, string> = {
+  apply: "more.yaml --prune --yes",
+  drill: "web --yes",
+  node: "can-stop node2",
+  rolling: "restart --yes",
+  undo: "--yes",
+};
+
+test.each(own.filter(([name]) => commands[name]!.steps?.length))(
+  "muster %s does not start while another job is at work",
+  async (name) => {
+    const record =
+      '<muster_job id="other" kind="drill" user="" node="" end="2099-01-01 00:00:00Z"/>';
+    const cibadmin = (verb: string) =>
+      cluster.exec("node1", "cibadmin", verb, "-o", "status", "-X", record);
+    cluster.exec(
+      "node1",
+      "sh",
+      "-c",
+      `pcs resource create ${name}-spare ocf:pacemaker:Dummy --wait; pcs property set batch-limit=${own.findIndex(([each]) => each === name)}`,
+    );
+    cibadmin("-C");
+    const before = placed();
+    const { code, stdout, stderr } = await muster(
+      `${name} ${WORK[name] ?? RUNS[name]![0].replace(" --dry-run", "")}`,
+    );
+    const after = placed();
+    cibadmin("-D");
+    cluster.exec("node1", "pcs", "resource", "delete", `${name}-spare`);
+    expect([code === 0, stdout + stderr, after]).toEqual([
+      false,
+      expect.stringContaining("'muster drill' is at work"),
+      before,
+    ]);
+  },
+);
 
 test("only the commands that pass on another program's output lack --json", () => {
   const without = forms.filter(([, form]) => !form.options?.["json"]?.description);
@@ -164,7 +210,9 @@ test.each(forms.filter(([, form]) => form.options?.["json"]?.description))(
   async (line, form, { usageCode }) => {
     const schema = await schemaOf(form);
     const [words, ...codes] = RUNS[line]!;
+    const before = placed();
     const ran = await muster(`${line} --json ${words}`.trim());
+    if (commands[line.split(" ")[0]!]!.steps!.length === 0) expect(placed()).toBe(before);
     expect(codes, ran.stdout + ran.stderr).toContain(ran.code);
     expect(schema.safeParse(JSON.parse(ran.stdout)).error).toBeUndefined();
     const wrong = await muster(`${line} --yes --nosuch --json`);

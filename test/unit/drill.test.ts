@@ -93,9 +93,9 @@ test("in an opt-in cluster, a service goes only where it is allowed", () => {
 test("what is unmanaged, stopped or cloned is named and left alone", () => {
   const resources = `${service("a", meta("is-managed=false"))}${service("b", meta("target-role=Stopped"))}<clone id="c-clone">${service("c")}</clone>`;
   expect(plan({ resources })).toEqual([
+    "c-clone: clones without an address, and bundles, are not moved; --fence tests them",
     "a: it is unmanaged",
     "b: it is not running",
-    "c-clone: clones and bundles are not moved; --fence tests them",
   ]);
 });
 
@@ -204,5 +204,21 @@ test("the plan names the nodes that cannot take a service now", () => {
   expect(plan({ resources: service("web"), event })).toEqual([
     "moves to node2: it is offline",
     "moves to node3: it is in standby",
+  ]);
+});
+
+test("the name of a service on all nodes drills its address, and a live migration is called that", () => {
+  const resources = `<clone id="c-clone">${service("c")}</clone>${service("ip").replace("svc", "IPaddr2")}${service("vm", meta("allow-migrate=true"))}`;
+  const paper = { resources, constraints: beside("ip", "c-clone") };
+  expect(plan(paper, "c")).toEqual(
+    Array(3).fill(expect.stringMatching(/^\d. ip from node\d to node\d$/)),
+  );
+  const planned = planMoves(paperCluster({ defaults: "resource-stickiness=1", ...paper }), TIME, [
+    "vm",
+  ]);
+  const lines = planned.ok ? movePlanLines(planned.value) : [];
+  expect(lines.slice(0, 2)).toEqual([
+    "The drill makes these moves:",
+    expect.stringContaining("by live migration"),
   ]);
 });

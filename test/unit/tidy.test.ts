@@ -58,6 +58,7 @@ const tools = [
   "init",
   "setup",
   "status",
+  "daily",
 ].map((name) => `command-support/${name}`);
 
 /** What each module may import besides itself. */
@@ -86,7 +87,7 @@ const allowed: Record<string, string[]> = {
   explain: [...node, "crm-output", "forecast"],
   settings: [...base, "secrets"],
   check: [...node, ...reading, "status", "settings"],
-  pcs: [...node, ...reading, "status", "check", "secrets"],
+  pcs: [...node, ...reading, "status", "check", "work", "secrets"],
   secrets: xml,
   postgresql: [],
   init: [...base, "corosync-conf", "fencer", "qdevice", "sbd", "secrets"],
@@ -100,6 +101,7 @@ const allowed: Record<string, string[]> = {
   "corosync-ipc": [...member, "host", "ring"],
   status: [...node, "init", ...reading],
   work: [...node, ...reading, "status", "check"],
+  daily: [...node, ...reading, "status", "work", "pcs"],
   drill: [...node, ...reading, "status", "work"],
   rolling: [...node, ...reading, "status", "work"],
   api: [
@@ -134,6 +136,7 @@ const pureModules = new Set([
   "messages",
   ...reading,
   "work",
+  "daily",
   "drill",
   "rolling",
   "base",

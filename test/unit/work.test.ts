@@ -220,7 +220,7 @@ test.each([false, true])(
       JSON.stringify({
         started: RUN.started,
         before: facts,
-        stoppedInBoot: "earlier",
+        stoppedInBoot: "first",
         isDown: true,
       }),
     );
@@ -229,6 +229,41 @@ test.each([false, true])(
     site.refusesService = isBroken;
     expect((await rolling(site, ["node2", "node1"], { step: "restart" })) !== null).toBe(isBroken);
     expect(readRun(site.copy.cib)!.done).toEqual(isBroken ? [] : ["node2", "node1"]);
+  },
+);
+
+test.each(["was fenced", "was reset"])(
+  "a run stops once if the node %s during its turn",
+  async (what) => {
+    const site = new PaperSite();
+    const machine = site.machine("node2");
+    const { facts } = (await machine.look())!;
+    const stoppedInBoot = what === "was reset" ? "earlier" : "first";
+    site.notes.set("node2", JSON.stringify({ started: RUN.started, before: facts, stoppedInBoot }));
+    const entry = {
+      id: "1",
+      target: "node2",
+      action: "reboot",
+      state: "success" as const,
+      client: "",
+      origin: "",
+    };
+    const history =
+      what === "was fenced" ? [{ ...entry, delegate: null, completedMs: 0, exitReason: null }] : [];
+    const look = async () => {
+      const now = (await machine.look())!;
+      return { ...now, facts: { ...now.facts, fencing: { ...now.facts.fencing, history } } };
+    };
+    const turn = async () => {
+      site.happens(() => writeRun(site.copy.cib, { ...RUN, pending: ["node2"], step: "restart" }));
+      await work({ ...machine, look });
+      return readRun(site.copy.cib)!;
+    };
+    expect(await turn()).toMatchObject({
+      state: "stopped",
+      reason: expect.stringContaining(`node2 ${what}`),
+    });
+    expect((await turn()).state).toBe("finished");
   },
 );
 

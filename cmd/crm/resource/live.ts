@@ -51,7 +51,7 @@ const LOOK_AGAIN_MS = 1_000;
 /** Waits, for `--timeout` at most, until the cluster has nothing left to do, or nothing for the resources `only`. */
 export async function settle(tool: ToolRun, only: string[]): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
-  const { readCib, showingProgress, unlessGivenUp } = await import(
+  const { readCib, showingProgress } = await import(
     "../../../internal/command-support/cluster/mod.ts"
   );
   const waiting = callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
@@ -63,10 +63,7 @@ export async function settle(tool: ToolRun, only: string[]): Promise<LocalAnswer
     }
     return waiting;
   };
-  const answer = await showingProgress(unlessGivenUp(only.length > 0 ? untilEnough() : waiting));
-  return (
-    answer ?? { ok: false, error: { code: ExitCode.TIMEOUT, message: "given up", legacy: -62 } }
-  );
+  return showingProgress(only.length > 0 ? untilEnough() : waiting);
 }
 
 /** `--wait`: until the cluster has nothing left to do. */

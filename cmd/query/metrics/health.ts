@@ -2,6 +2,7 @@ import {
   metric,
   type Overview,
   type Sample,
+  ServiceState,
   VERDICT_CODES,
   verdictOf,
 } from "../../../internal/status/mod.ts";
@@ -24,6 +25,12 @@ export function healthMetrics(overview: Overview): string {
   const present = [...new Map(findings.map((each) => [each.id, each])).values()]
     .slice(0, MOST_FINDINGS)
     .map(({ kind, subject, severity }): Sample => [{ kind, subject, severity }, 1]);
+  const states = overview.services.flatMap(({ name: service, state: own }) =>
+    ServiceState.shape.state.options.map((state): Sample => [{ service, state }, state === own]),
+  );
+  const places = overview.services.flatMap(({ name: service, servesOn }) =>
+    servesOn.map((node): Sample => [{ service, node }, 1]),
+  );
   const verdict = VERDICT_CODES[verdictOf(overview)];
   const parts = PARTS.map((part): Sample => [{ part }, VERDICT_CODES[overview.assessment[part]]]);
   return [
@@ -31,5 +38,7 @@ export function healthMetrics(overview: Overview): string {
     metric("muster_health_part", "The same for each part of the verdict", parts),
     metric("muster_findings", "The number of findings", counts),
     metric("muster_finding", "1 for each finding", present),
+    metric("muster_service_state", "1 for the state that the service has", states),
+    metric("muster_service_node", "1 for each node on which its clients arrive", places),
   ].join("");
 }

@@ -1,9 +1,15 @@
-/** What `muster check`, `muster logs`, `muster sync`, `muster init`, the built-in alert and a dry run ask of another node. */
+/** What `muster check`, `muster logs`, `muster reload`, `muster sync`, `muster init`, the built-in alert and a dry run ask of another node. */
 
 import { z } from "zod";
 import { MachineQuestion, PortQuestion } from "../../init/mod.ts";
 import { SignedRequest } from "../../settings/mod.ts";
-import { AgentsRequest, IncidentsRequest, OutputRequest, ReportRequest } from "../../status/mod.ts";
+import {
+  AgentsRequest,
+  IncidentsRequest,
+  OutputRequest,
+  ReloadRequest,
+  ReportRequest,
+} from "../../status/mod.ts";
 import { json } from "../input.ts";
 import type { Right } from "../permissions.ts";
 import { Refusal, Route } from "../route.ts";
@@ -24,6 +30,7 @@ function question(name: string, right: Right, schema: z.ZodType): Route {
 export const checkCommands: Record<string, Route> = {
   check_agents: question("agentStates", "read", AgentsRequest),
   service_output: question("serviceOutput", "write", OutputRequest),
+  reload_service: question("reload", "full", ReloadRequest),
   check_node: question("nodeReport", "full", ReportRequest),
   last_incidents: question("lastIncidents", "full", IncidentsRequest),
   sync_settings: question("syncSettings", "superuser", SignedRequest),

@@ -1,5 +1,5 @@
 /** Collects from all nodes what `muster check` judges. */
-export { agentStates } from "./agents.ts";
+export { advisedBy, agentStates, reasonOf, run, withoutSecrets } from "./agents.ts";
 export { ownConf, readFacts, settingsOf } from "./files.ts";
 export {
   findingsOfContent,

@@ -2,7 +2,7 @@
 import { hostname } from "node:os";
 import { err, ok, type Result } from "../../base/mod.ts";
 import { type ClusterInput, startedCluster } from "../../check/mod.ts";
-import { drillConstraintIn, upgradeCib, whyInvalid } from "../../cib/mod.ts";
+import { jobBansIn, upgradeCib, whyInvalid } from "../../cib/mod.ts";
 import type { ConfSection } from "../../corosync-conf/mod.ts";
 import { givenMachineName, Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
 import { namedVotes, quorumText } from "../../pcs/mod.ts";
@@ -45,8 +45,8 @@ export async function liveSource(): Promise<Result<Source>> {
   const cib = await anyCib();
   if (!cib.ok) return cib;
   const { kind } = cib.value;
-  // That constraint goes at the first failure, and would hide the nodes of the drill's next moves.
-  drillConstraintIn(cib.value.cib)?.remove();
+  // A job's bans go at the first failure, and would hide the nodes of its next moves.
+  for (const ban of jobBansIn(cib.value.cib)) ban.remove();
   const source = sourceOf(kind, cib.value.cib, ownConf());
   if (kind === "stopped") return ok({ ...source, self: givenMachineName() ?? self, overview });
   // The original Corosync tells its votes only through its tools.

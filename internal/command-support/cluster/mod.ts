@@ -2,7 +2,6 @@
 
 export { readSaved, type Saved, storeCheck } from "./check-file.ts";
 export { now, PATIENT, readCib, readCibText, readOverview, required } from "./cluster.ts";
-export { giveUpWaitsWhen, unlessGivenUp } from "./give-up.ts";
 export { callersReadAccess } from "./read-access.ts";
 export { PATIENCE_MS, readRing, readVotes } from "./ring.ts";
 export {
@@ -11,6 +10,7 @@ export {
   hasRecentAnswers,
   isCurrent,
   keysOf,
+  lastFindings,
   mayCheck,
   savedFindings,
 } from "./saved-check.ts";

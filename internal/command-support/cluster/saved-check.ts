@@ -35,6 +35,11 @@ export function keysOf({ cibVersion, nodes, resources }: Facts): Pick<Saved, "ke
   };
 }
 
+/** What the nodes have shown in the last check, however old it is. That is good enough for a warning. */
+export async function lastFindings(): Promise<Finding[]> {
+  return readSaved()?.findings.lasting ?? [];
+}
+
 /** The check runs agents and reads keys. A sandbox belongs to whoever has started it. */
 export function mayCheck(): boolean {
   return process.getuid?.() === 0 || rootPrefix() !== "";

@@ -13,6 +13,7 @@ const ROUTES = {
   agentStates: "remote/check_agents",
   lastIncidents: "remote/last_incidents",
   syncSettings: "remote/sync_settings",
+  reload: "remote/reload_service",
   serviceOutput: "remote/service_output",
 } as const;
 /** A dry run waits this long for a node's word on its agents. */

@@ -1,5 +1,6 @@
 /** Lets one command run another. The program passes in its table of commands when it starts. */
 import { assert } from "../../base/mod.ts";
+import type { Step } from "../../work/mod.ts";
 import type { Declaration } from "./declaration.ts";
 
 /** One command: a program with a name of its own, or a subcommand of `muster`. */
@@ -12,6 +13,11 @@ export interface Command {
   subcommand?: boolean;
   /** True for subcommands that the cluster, the packages or the shell run, and people do not. */
   internal?: boolean;
+  /**
+   * The steps for which one of muster's own commands asks the gate. `order` is asked by the shared runner,
+   * `runOrder`. Empty if the command starts, stops and moves nothing in a running cluster.
+   */
+  steps?: readonly Step["kind"][];
 }
 
 /**

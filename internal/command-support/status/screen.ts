@@ -1,14 +1,15 @@
 import { localOffset } from "../../host/os/mod.ts";
 import type { Overview } from "../../status/mod.ts";
-import { terminalLines } from "../../web/mod.ts";
+import { type Table, terminalLines } from "../../web/mod.ts";
 
 /** The overview as lines for standard output, at most `rows` of them. */
-export function screenLines(overview: Overview, rows: number): string[] {
+export function screenLines(overview: Overview, rows: number, tables?: Table[]): string[] {
   const { columns, isTTY } = process.stdout;
-  return terminalLines(overview, {
+  const screen = {
     rows,
     columns: columns || 120,
     color: isTTY && Bun.enableANSIColors && process.env["TERM"] !== "dumb",
     localOffset,
-  });
+  };
+  return terminalLines(overview, screen, tables);
 }

@@ -1,4 +1,4 @@
-import { isTrue, ok, type Result } from "../../base/mod.ts";
+import { err, isTrue, ok, type Result } from "../../base/mod.ts";
 import { ROLLING_SET } from "../../cib/mod.ts";
 import { decodeXml, type Element, parseXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -48,6 +48,7 @@ export async function savedConfigurations(
   for (const { name, changedMs } of newest) {
     const cib = await readSaved(env, name);
     if (typeof cib !== "string") saved.push({ cib, atMs: changedMs });
+    else if (name === "cib.xml" && saved.length === 0) return err(cib);
   }
   return ok(saved);
 }

@@ -14,7 +14,8 @@ import type { Output } from "../frame/run.ts";
 import { dryRunEnvironment } from "./environment.ts";
 import { findingWarnings } from "./findings.ts";
 import { lineDiff } from "./lines.ts";
-import { Trial } from "./trial.ts";
+import { objectionsTo } from "./objections.ts";
+import { isOnCluster, Trial } from "./trial.ts";
 
 /** All that a command would do. */
 export interface Prediction {
@@ -30,11 +31,12 @@ export interface Prediction {
   unknowns: string[];
 }
 
-/** Runs a verb, with all its checks and waits, against a copy of the cluster. */
+/** Runs a verb, with all its checks and waits, against a copy of the cluster. The check of the result takes longest. */
 export async function predict(
   verb: (env: PcsEnvironment, output: Output) => Promise<number>,
   env: PcsEnvironment,
   output: Output,
+  withFindings = true,
 ): Promise<Prediction> {
   const trial = new Trial(env);
   // "Node: node2 fenced" must not read as if it had happened.
@@ -44,7 +46,7 @@ export async function predict(
     out: (text) => output.out(marked(text)),
     err: (text) => output.err(marked(text)),
   });
-  const forecast = await foresee(trial);
+  const forecast = await foresee(trial, withFindings);
   // The last step of a take-over.
   if (trial.changed !== null && endsMaintenance(trial.changed, env))
     for (const text of await unsupportedInUse(env, trial.changed.cib))
@@ -79,7 +81,7 @@ function answerDoubts({ commanded }: Trial, forecast: Forecast | null): string[]
     .map((name) => `Whether ${name} answers before it is fenced. If not, the command fails there.`);
 }
 
-async function foresee(trial: Trial): Promise<Forecast | null> {
+async function foresee(trial: Trial, withFindings: boolean): Promise<Forecast | null> {
   const { changed, env, unknowns } = trial;
   if (changed === null) return null;
   if (await env.cib.isPartial?.()) {
@@ -87,7 +89,12 @@ async function foresee(trial: Trial): Promise<Forecast | null> {
     return null;
   }
   const forecast = forecastOf(changed, reachWarnings);
-  forecast.warnings.push(...(await findingWarnings(trial, changed, forecast)));
+  if (withFindings) forecast.warnings.push(...(await findingWarnings(trial, changed, forecast)));
+  if (isOnCluster(env) && !env.isOwnCommand) {
+    const more = await objectionsTo(env, changed.original.cib, forecast);
+    const told = forecast.warnings;
+    told.push(...more.map((text) => `${text}.`).filter((text) => !told.includes(text)));
+  }
   return forecast;
 }
 

@@ -1,7 +1,7 @@
 import type { Result } from "../../base/mod.ts";
 import type { AgentStates, MachineFacts } from "../../check/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
-import type { Operation } from "../../status/mod.ts";
+import type { Finding, Operation } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { NodeAccess } from "../nodes/access.ts";
 
@@ -153,6 +153,8 @@ export interface PcsEnvironment {
   machineFacts?(): Promise<MachineFacts>;
   /** Whether a node has these agents and units; null if it cannot be asked. */
   agentsOn?(node: string, agents: string[]): Promise<AgentStates | null>;
+  /** What the nodes have shown in the last `muster check`. */
+  lastFindings?(): Promise<Finding[]>;
   /** What the services printed before these failures, as paragraphs. Empty if the caller may not see it. */
   lastLines?(failures: readonly Operation[]): Promise<string>;
   /** Starts, stops, kills, enables or disables a service of this machine. */
@@ -166,11 +168,8 @@ export interface PcsEnvironment {
   edit(editor: string, text: string): Promise<Result<Uint8Array, string>>;
   /** How a dry run lists a change of the configuration. Where this gives no lines, it shows the XML. */
   describeChange?(before: Element, after: Element): Promise<string[]>;
-  /**
-   * Set if a command of muster's own runs the verb. That command tells the outcome itself, and its moves leave no
-   * constraint: it is removed after a failure, and expires after `lifetimeS` if the command is killed.
-   */
-  readonly ownCommand?: { lifetimeS: number };
+  /** A daily command runs the verb. That command asks the gate, and tells the outcome itself. */
+  readonly isOwnCommand?: boolean;
   /** Has a line printed if the user interrupts pcs, until the function returned is called. */
   sayOnInterrupt?(line: string): () => void;
   /** Asks the user for a line; null when nobody answers. */

@@ -159,6 +159,10 @@ async function runVerb(
     }
     if (await printsOlderListing(context, invocation)) return 0;
     const verb = async (): Promise<void> => route(noun, [word], context, rest, options);
+    if (context.cibIsInEffect && !context.dryRun && MOVING.test(invocation.line.words.join(" ")))
+      await (await import("./side-effects.ts")).warnOfHarm(context, (dry, quiet) =>
+        runVerb({ ...invocation, options: options.with("--dry-run") }, dry, quiet),
+      );
     if (mayCostServices(context, invocation.line.words))
       await (await import("./side-effects.ts")).withSideEffects(
         context,
@@ -179,16 +183,19 @@ async function runVerb(
   }
 }
 
+const MOVING = /^(node (un)?standby|resource (ban|clear|move|move-with-constraint))( |$)/;
+
 /** Only these commands, and those that wait anyway, spend time on a forecast. */
 const TAKING_DOWN =
   /^(node standby|(resource|stonith) (ban|move-with-constraint|disable|delete|remove|restart)|cluster (stop|node (delete|remove)\S*)|config checkpoint restore)( |$)/;
 
 function mayCostServices(
-  { cibIsInEffect, dryRun, options }: PcsContext,
+  { cibIsInEffect, dryRun, options, env }: PcsContext,
   words: readonly string[],
 ): boolean {
   // pcsd stops one daemon at a time, for a pcs that has made the forecast.
-  if (!cibIsInEffect || dryRun || options.hasAny("--pacemaker", "--corosync")) return false;
+  if (!cibIsInEffect || dryRun || env.isOwnCommand || options.hasAny("--pacemaker", "--corosync"))
+    return false;
   return options.has("--wait") || TAKING_DOWN.test(words.join(" "));
 }
 

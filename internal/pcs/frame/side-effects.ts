@@ -1,11 +1,14 @@
 /** Tells on standard error which services a real command takes down without naming them, and what failed while it waited. */
 
 import { otherJob } from "../../cib/mod.ts";
-import { ClusterCopy, servicesLost } from "../../forecast/mod.ts";
+import { ClusterCopy, placementOf, servicesLost } from "../../forecast/mod.ts";
 import { english } from "../../messages/mod.ts";
-import { failuresOf, failuresSince, failureText } from "../../status/mod.ts";
+import { failuresOf, failuresSince, failureText, replicasBehind } from "../../status/mod.ts";
+import { snapshotOf } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { copyCluster } from "../dry-run/copy.ts";
+import { objectionsTo } from "../dry-run/objections.ts";
+import { predict } from "../dry-run/predict.ts";
 import { quorumText } from "../quorum/votes.ts";
 import type { PcsContext } from "./context.ts";
 import { localNow } from "./local-time.ts";
@@ -23,7 +26,6 @@ export async function withSideEffects(
   if (!before.ok || (await env.cib.isPartial?.())) return verb();
   const job = otherJob(before.value, env.nowMs);
   if (job !== null) context.report.warning(`This may disturb planned work: ${english(job)}`);
-  if (env.ownCommand !== undefined) return verb();
   const [noun, action, ...names] = words;
   if (noun === "cluster" && action === "stop") {
     // Afterwards, this node may have no cluster to ask.
@@ -48,6 +50,35 @@ export async function withSideEffects(
       });
     }
   }
+}
+
+/** Before a command that moves services. It is tried out only if the cluster has something that a move could harm. */
+export async function warnOfHarm(
+  context: PcsContext,
+  verb: Parameters<typeof predict>[0],
+): Promise<void> {
+  const { env } = context;
+  const read = env.isOwnCommand ? null : await env.cib.read();
+  if (!read?.ok) return;
+  await attempt(context, async () => {
+    const { cib, facts } = snapshotOf(
+      new ClusterCopy(read.value, localNow(env)).original.cib,
+      localNow(env),
+    );
+    const checked = (await env.lastFindings?.()) ?? [];
+    const isDelicate =
+      replicasBehind(facts).length > 0 ||
+      checked.some(({ kind, trait }) => kind === "data-stays-behind" || trait === "cannot-run");
+    if (!isDelicate) return;
+    const { forecast } = await predict(
+      verb,
+      { ...env, isOwnCommand: true },
+      { out() {}, err() {} },
+      false,
+    );
+    for (const text of forecast ? await objectionsTo(env, cib, forecast) : [])
+      context.report.warning(text);
+  });
 }
 
 /** A CIB that the scheduler cannot read must not fail the command that may repair it. */
@@ -98,9 +129,9 @@ function warnOfLosses(
 ): void {
   if (context.options.has("--all")) return;
   const untouched = new ClusterCopy(before, after.options);
-  const lost = servicesLost(untouched.original, after.settle(), named);
+  const lost = servicesLost(untouched.original, placementOf(after.settle()), named);
   if (lost.length === 0) return;
-  const anyway = servicesLost(untouched.original, untouched.settle());
+  const anyway = servicesLost(untouched.original, placementOf(untouched.settle()));
   const caused = lost.filter((name) => !anyway.includes(name));
   if (caused.length === 0) return;
   const more = caused.length > MOST_NAMED ? ` and ${caused.length - MOST_NAMED} more` : "";

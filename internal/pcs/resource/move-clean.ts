@@ -82,7 +82,7 @@ async function carryOut(
   await tryOut(context, move, moved, cleared);
   await store(context, original, moved, true);
   context.report.info(`Location constraint to move resource '${id}' has been created`);
-  let staysOnFailure = context.env.ownCommand === undefined;
+  let staysOnFailure = true;
   try {
     await context.waitForIdle(wait);
     const now = await context.env.cib.read();
@@ -92,13 +92,7 @@ async function carryOut(
       staysOnFailure = false;
       throw notMoved(id);
     }
-    await ensureStays(
-      context,
-      move,
-      now.value,
-      [moved, cleared],
-      staysOnFailure ? "stays" : "is-removed",
-    );
+    await ensureStays(context, move, now.value, [moved, cleared], true);
   } catch (failure) {
     if (staysOnFailure) throw failure;
     await store(context, moved, original);
@@ -127,8 +121,7 @@ async function withConstraint(
   node: string | null,
   promoted: boolean,
 ): Promise<Element> {
-  const own = context.env.ownCommand;
-  const argv = moveCommand("move", id, node, promoted, own && `PT${own.lifetimeS}S`);
+  const argv = moveCommand("move", id, node, promoted);
   const run = await context.env.toolOnCopy(printXml(cib), argv);
   if (run.code !== 0) throw new LibraryError(error(refusal(id, run, "move")));
   return parsed(run.cib);
@@ -190,7 +183,7 @@ async function tryOut(
   const outcome = parsed(simulation.cib);
   if (!(await hasMoved(context, move, outcome))) throw notMoved(move.id);
   levelPromotionScores(outcome, move);
-  await ensureStays(context, move, outcome, [moved, cleared], "is-not-written");
+  await ensureStays(context, move, outcome, [moved, cleared], false);
 }
 
 /** Whether a primitive of a transition graph is the moved resource, or is inside it. */
@@ -230,7 +223,7 @@ async function ensureStays(
   move: Move,
   cib: Element,
   [moved, cleared]: [Element, Element],
-  constraint: "is-not-written" | "stays" | "is-removed",
+  isWritten: boolean,
 ): Promise<void> {
   const { graph } = await simulate(context, takeBack(cib, moved, cleared));
   const disturbing = operationsOf(graph).filter(
@@ -243,15 +236,13 @@ async function ensureStays(
     `Unable to ensure that moved resource '${move.id}'${others} will stay on the same node after ` +
     "a constraint used for moving it is removed.";
   const target = move.node === null ? [move.id] : [move.id, move.node];
-  if (constraint !== "stays") {
-    const outcome =
-      constraint === "is-removed" ? "it has been moved, and now goes back" : "nothing was changed";
+  if (!isWritten) {
     const words = context.options.has("--promoted") ? [...target, "--promoted"] : target;
     const command = shell`pcs resource move-with-constraint ${words}`;
     throw new LibraryError([
       error(text),
       info(
-        `Hint: ${outcome}; to move the resource and keep it there with a constraint, run '${command}'`,
+        `Hint: nothing was changed; to move the resource and keep it there with a constraint, run '${command}'`,
       ),
     ]);
   }

@@ -1,4 +1,5 @@
-import { isPending } from "../../cib/mod.ts";
+import { Ocf } from "../../base/mod.ts";
+import { isPending, jobBansIn, jobOfBan } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { QuorumPolicy, Role } from "../model/constants.ts";
 import type { Node } from "../model/node.ts";
@@ -188,6 +189,18 @@ export function mayHaveArrived(ws: WorkingSet, { resource, xml }: HistoryOp): bo
     (op) => !isPending(op),
   );
   return results.length > 0 && !results.some((op) => isNewer(ws, op, xml));
+}
+
+/** Whether a recovery from this failure would do more harm than leaving the resource alone. */
+export function isLeftAfterMigration(ws: WorkingSet, { task, rc, resource }: HistoryOp): boolean {
+  if (resource.isConnection) return false;
+  // The guest has arrived, and an agent that lacks its definition would report a stop that it has not done.
+  if (task === "migrate_from") return rc === Ocf.notInstalled && ws.corrects.unfitMigrationTarget;
+  if (task !== "migrate_to" || resource.launched.length > 0) return false;
+  // The command probes both ends. If it dies, its ban expires, and the usual recovery follows.
+  const isOfCommand = (ban: Element): boolean =>
+    ban.get("rsc") === resource.id && jobOfBan(ban) !== "drill";
+  return jobBansIn(ws.cib).some(isOfCommand) && ws.corrects.commandedMigration;
 }
 
 /** A migrate_to that failed (read on the source). */

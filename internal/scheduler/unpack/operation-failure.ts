@@ -21,7 +21,7 @@ import {
 } from "../safety/facts.ts";
 import { isRefusedBareStop } from "./bare-stop.ts";
 import { type HistoryOp, type HistoryState, opName } from "./history-op.ts";
-import { failedMigrateFrom, failedMigrateTo } from "./migration-history.ts";
+import { failedMigrateFrom, failedMigrateTo, isLeftAfterMigration } from "./migration-history.ts";
 import { setActive, updateState } from "./operation-state.ts";
 import { banForFailure, banForResult, inWords, Status } from "./results.ts";
 
@@ -50,7 +50,11 @@ export function handlingOf(ws: WorkingSet, op: HistoryOp): { onFail: OnFail; rol
   const meta = actionMeta(ws, resource, node, task, intervalMs, xml);
   const recorded = recordedOnFail(ws, op);
   const asked = onFailOf(ws, resource, task, intervalMs, recorded || meta.get("on-fail"));
-  const onFail = asked === OnFail.fence && isRefusedBareStop(ws, op) ? OnFail.block : asked;
+  const isLeft =
+    asked === OnFail.fence
+      ? isRefusedBareStop(ws, op)
+      : asked === OnFail.restart && isLeftAfterMigration(ws, op);
+  const onFail = isLeft ? OnFail.block : asked;
   return { onFail, role: roleAfterFailure(resource, task, onFail) };
 }
 

@@ -47,5 +47,5 @@ constraints:
     - {first: postgres-clone, first-action: promote, then: primary-address, then-action: start, symmetrical: false}
     # The address stays until the primary has stopped, so that clients see their connections end.
     - {first: postgres-clone, first-action: demote, then: primary-address, then-action: stop, symmetrical: false}
-    # The readers' address needs the database. Without this order, 'muster stop' would report the address as lost.
+    # The readers' address needs the database. This order makes it a part of that service.
     - {first: postgres-clone, then: reader-address, symmetrical: false}

@@ -1,12 +1,12 @@
 import { expect, test } from "bun:test";
-import { applyStop, drillConstraint } from "../../../internal/cib/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { applyStop, setJobBans } from "../../../internal/cib/mod.ts";
+import { Element, printXml } from "../../../internal/xml/mod.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
 import { running, service, settle } from "../clusters.ts";
 
 const FAULTS: Record<string, (cluster: SimulatedCluster, dc: string) => void> = {
-  "the drill is killed": () => {},
-  "the drill's node, which is the DC, dies and is fenced": (cluster, dc) =>
+  "the job is killed": () => {},
+  "the job's node, which is the DC, dies and is fenced": (cluster, dc) =>
     cluster.machine(dc).powerOff(),
   "all nodes lose power": (cluster) => {
     for (const machine of cluster.machines) machine.powerOff();
@@ -15,19 +15,23 @@ const FAULTS: Record<string, (cluster: SimulatedCluster, dc: string) => void> = 
   },
 };
 
-test.each(Object.keys(FAULTS))("no constraint is left when %s", (fault) => {
+const CASES = ["drill", "move"].flatMap((kind) =>
+  Object.keys(FAULTS).map((fault) => [kind, fault]),
+);
+
+test.each(CASES)("no constraint of a %s is left when %s", (kind, fault) => {
   const cluster = running({ resources: service("s") });
   const dc = cluster.call("node1", "info", {}).dc!;
   const other = dc === "node3" ? "node1" : "node3";
   const constraints = () => cluster.cib(other, { operation: "query", scope: "constraints" }).output;
   const before = constraints();
-  const input = printXml(
-    drillConstraint("s", other, null, cluster.machine(dc).now.wallMs + 25_000),
-  );
+  const [cib, endMs] = [new Element("cib"), cluster.machine(dc).now.wallMs + 25_000];
+  setJobBans(cib, { id: "muster-job-node1-1", kind }, [{ resource: "s", except: [other] }], endMs);
+  const input = printXml(cib.descendants("rsc_location")[0]!);
   cluster.cib(dc, { operation: "create", scope: "constraints", input });
   cluster.run(20_000);
   expect(cluster.world.where("s")).toEqual([other]);
-  expect(constraints()).toContain("muster-drill");
+  expect(constraints()).toContain(kind);
   FAULTS[fault]!(cluster, dc);
   cluster.run(20_000);
   settle(cluster);

@@ -135,3 +135,27 @@ test("a guard that DRBD has lifted stays lifted", () => {
   };
   expect(undone([guarded, { ...guarded, ...more }, more])).toBe(text(steady));
 });
+
+test("what an agent has measured, and a job's bans, are no changes", () => {
+  const guest = (inner: string) => ({
+    resources: `<primitive id="vm" type="VirtualDomain">${inner}</primitive>`,
+  });
+  const measured = guest(`<utilization id="u">${pair("cpu", "2")}</utilization>`);
+  const id = "cli-ban-vm-on-muster-job-n1-7-restart-0a1b2c";
+  const constraints = `<rsc_location id="${id}" rsc="vm"><rule id="r"><date_expression id="d"/></rule></rsc_location>`;
+  expect(changesOf([guest(""), measured, { ...measured, constraints }])).toEqual([]);
+  expect(
+    changesOf([guest(""), guest(`<utilization id="u">${pair("disks", "2")}</utilization>`)]),
+  ).toHaveLength(1);
+});
+
+test("a gap between the saved versions is the sum of several changes", () => {
+  const versions = [4, 7, 8].map((epoch) => ({
+    cib: cib({ properties: pair("batch-limit", `${epoch}`) }).set("epoch", `${epoch}`),
+    atMs: 0,
+  }));
+  expect(undoableChanges(versions).map(({ first, number }) => [first, number])).toEqual([
+    [5, 7],
+    [8, 8],
+  ]);
+});

@@ -1,39 +1,27 @@
-/** The services that a drill can move. */
+/** The resources that a drill moves, and those that go along. */
 import { parseScore, withoutInstance } from "../base/mod.ts";
 import type { Placement } from "../forecast/mod.ts";
 import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
+import type { Movable } from "../work/mod.ts";
 
-/** A resource or group that runs on one node, or the promoted role of a clone. */
-export interface Service {
-  id: string;
-  promoted: boolean;
+export interface Mover extends Movable {
   primitives: string[];
 }
 
-export function serviceOf(resource: Resource): Service {
+export function moverOf(resource: Resource): Mover {
   const primitives = new Set(primitivesOf(resource).map(({ id }) => withoutInstance(id)));
   return { id: resource.id, promoted: resource.promotable, primitives: [...primitives] };
 }
 
-export function nameOf({ id, promoted }: Service): string {
+export function nameOf({ id, promoted }: Mover): string {
   return promoted ? `${id} (promoted)` : id;
-}
-
-/** Fence devices and the connections to remote nodes are part of the cluster itself. */
-export function isService(resource: Resource): boolean {
-  const isOwn = ({ cls, type }: Resource): boolean => cls === "stonith" || type === "remote";
-  return !resource.orphan && !primitivesOf(resource).every(isOwn);
 }
 
 /**
  * Whether the agent offers the instance on this node for promotion. A replica may first have to
  * catch up.
  */
-export function isPromotableOn(
-  working: WorkingSet,
-  { primitives }: Service,
-  node: string,
-): boolean {
+export function isPromotableOn(working: WorkingSet, { primitives }: Mover, node: string): boolean {
   const attributes = working.nodesByName.get(node)?.attributes;
   const scores = primitives.flatMap(
     (id) => parseScore(attributes?.get(`master-${id}`) ?? "") ?? [],
@@ -41,9 +29,9 @@ export function isPromotableOn(
   return scores.length > 0 && scores.every((score) => score > 0);
 }
 
-/** The one node on which the whole service runs or is promoted; null if there is no such node. */
+/** The one node on which all of it runs or is promoted; null if there is no such node. */
 export function nodeOf(
-  { primitives, promoted }: Service,
+  { primitives, promoted }: Mover,
   placement: ReadonlyMap<string, Placement>,
 ): string | null {
   const places = primitives.map((id) => placement.get(id)?.[promoted ? "promoted" : "nodes"] ?? []);
