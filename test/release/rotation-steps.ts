@@ -54,6 +54,7 @@ const SIMULATIONS: Step[] = [
     command: `npm run --silent sim -- ${words} --from ${FIRST_SEED}`,
   })),
   { name: "forecast", command: "bun test/sim/forecast.ts" },
+  { name: "hurried-administrator", command: `bun test/hurried/sandbox.ts ${FIRST_SEED} 105` },
   { name: "planted-bugs", command: "bun test/sim/bugs.ts" },
 ];
 
@@ -73,7 +74,7 @@ const OF_CLUSTERS: Step[] = [
     `EARLIER_DEB=${debIn(released("0.5.0"))}`,
     inLab("database-upgrade", "database-life local upgrade"),
   ),
-  ...["database-faults", "database-life", "galera", "openstack"].map(ours),
+  ...["daily", "database-faults", "database-life", "galera", "openstack"].map(ours),
   inLab("own-application", "own-application local stays-behind no-data container timer"),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
   inLab("check", "check local mistakes failures pair guides size others"),
