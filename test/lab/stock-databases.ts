@@ -35,7 +35,6 @@ const services = DATABASES.map(({ service }) => service);
 
 async function prepare({ nodes }: Cluster): Promise<void> {
   await addHardware(nodes);
-  setSwitch("boots", true);
   for (const node of nodes) must(node, "systemctl enable pcsd");
   must("node1", `echo lab | muster init ${nodes.join(" ")} --yes --watchdog ${WATCHDOG}`);
   await installServices(services, nodes);
@@ -58,6 +57,8 @@ function check(
   strike: (node: string) => Promise<void>,
 ): Check {
   async function run({ stack, nodes }: Cluster): Promise<string> {
+    // A machine without power stays off, although its simulated watchdog runs out.
+    setSwitch("boots", fault !== "power-loss");
     const victim = holderOf(`${database.service.name}-ip`, "node1")!;
     const before = services.map((service) => promotions(service, nodes).length - 1);
     const resetsBefore = resets().length;

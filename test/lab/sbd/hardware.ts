@@ -52,5 +52,5 @@ export function resets(): string[] {
 /** Turns one of the switches on or off that the head of hardware.py names. */
 export function setSwitch(name: "boots" | `${string}.paused`, isOn: boolean): void {
   if (isOn) writeFileSync(join(FOLDER, name), "");
-  else rmSync(join(FOLDER, name));
+  else rmSync(join(FOLDER, name), { force: true });
 }
