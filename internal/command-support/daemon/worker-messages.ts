@@ -1,7 +1,7 @@
 /** What a daemon and its threads for agents and disks say to each other. */
 
 import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
-import type { Report, Watch } from "../../health/mod.ts";
+import type { Report, Vacancy, Watch } from "../../health/mod.ts";
 import type { AgentRun } from "../../host/agents/mod.ts";
 import type { CibText, SchedulerInput } from "../../host/engine/mod.ts";
 import type { LogLevel } from "../../ports/mod.ts";
@@ -11,7 +11,7 @@ export type AgentOrder =
   | { type: "start"; id: number; run: AgentRun }
   | { type: "cancel"; id: number }
   | { type: "watch-services" }
-  | { type: "health"; id: number; watch: Watch | null }
+  | { type: "health"; id: number; watch: Watch | Vacancy | null }
   | { type: "close" };
 
 export type AgentNews =
