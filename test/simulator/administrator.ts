@@ -156,10 +156,7 @@ export class Administrator {
 
   /** A cluster option. */
   setOption(name: string, value: string): void {
-    const input =
-      `<crm_config><cluster_property_set id="options"><nvpair id="option-${name}" ` +
-      `name="${name}" value="${value}"/></cluster_property_set></crm_config>`;
-    this.modify("crm_config", input, `//nvpair[@id="option-${name}"]`);
+    this.modify("crm_config", propertiesXml({ [name]: value }), `//nvpair[@id="option-${name}"]`);
   }
 
   /** Pushes the resources as they are in the administrator's own file. */
@@ -233,4 +230,11 @@ export class Administrator {
       if (latest.body !== body) latest.again();
     });
   }
+}
+
+export function propertiesXml(properties: Readonly<Record<string, string>>): string {
+  const pairs = Object.entries(properties).map(
+    ([name, value]) => `<nvpair id="option-${name}" name="${name}" value="${value}"/>`,
+  );
+  return `<crm_config><cluster_property_set id="options">${pairs.join("")}</cluster_property_set></crm_config>`;
 }

@@ -1,4 +1,4 @@
-import { Administrator } from "./administrator.ts";
+import { Administrator, propertiesXml } from "./administrator.ts";
 import { drawWriters } from "./agents/attribute-writers.ts";
 import { atRest, Checkers, unnoticed, whole } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
@@ -263,7 +263,9 @@ class Run {
     this.#cluster.powerOn();
     this.#cluster.run(2_000);
     this.#admin.resourcesXml = resources;
-    this.#admin.backup = `<configuration>${resources}${constraints}</configuration>`;
+    // The properties of `muster init` are the cluster's only fencing, so its backup has them.
+    const properties = this.#cluster.isOfInit ? propertiesXml(options) : "";
+    this.#admin.backup = `<configuration>${properties}${resources}${constraints}</configuration>`;
     this.#admin.modify("resources", resources);
     this.#admin.modify("constraints", constraints);
     if (defaults !== "")
