@@ -19,7 +19,6 @@ export {
   stepLine,
   stepsOf,
   UNPROVEN_NOTE,
-  WATCHDOG_COEFFICIENT_MS,
 } from "./steps.ts";
 export { survivalNote } from "./survival.ts";
 export {

@@ -21,7 +21,7 @@ const STATELESS_PAIR = ["totem", `token=${STATELESS_TOKEN_MS}`, "quorum", "wait_
  * What each node beyond the second adds to the token's timeout. A failover by watchdog takes 5.6 such timeouts, so
  * Corosync's 650 ms would make twelve nodes wait for a minute. With this value, three nodes still bear a pause of 6 s.
  */
-export const WATCHDOG_COEFFICIENT_MS = 100;
+const WATCHDOG_COEFFICIENT_MS = 100;
 
 export interface Step {
   /** What follows `pcs`. */
