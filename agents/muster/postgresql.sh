@@ -1,4 +1,4 @@
-# ocf:muster:postgresql is a command of the executable (cmd/postgresql). This file only describes it, and calls it.
+# ocf:muster:postgresql is a command of the executable (internal/postgresql). This file only describes it, and calls it.
 
 # parameter NAME TYPE DEFAULT SHORT LONG
 parameter() {
@@ -24,8 +24,8 @@ while an absent node may have commits that no other has. See 'muster help databa
 <shortdesc lang="en">Replicated PostgreSQL whose nodes rejoin by themselves</shortdesc>
 <parameters>
 $(
-        parameter synchronous boolean true "Commits wait for a standby" \
-            "Each commit waits until one standby has it. With false, a primary can go on alone, and a failover can lose the last commits."
+        parameter synchronous string true "Commits wait for a standby" \
+            "With true, each commit waits until one standby has it. With when-possible, the primary goes on alone while it has no standby, and no standby takes over until it has caught up. With false, no commit waits, and a failover can lose the last ones."
         parameter version integer "" "Major version" \
             "The major version of PostgreSQL. Unless this is set, the one that Debian has given the port, or else the oldest."
         parameter bindir string "" "Folder of the programs" \
@@ -61,6 +61,7 @@ case $ACTION in
         # A switch waits for each notification, so those that the agent does not need end here.
         case $OCF_RESKEY_CRM_meta_notify_type-$OCF_RESKEY_CRM_meta_notify_operation in
             pre-promote | pre-demote) ;;
+            post-stop) [ "${OCF_RESKEY_synchronous:-}" = when-possible ] || exit $OCF_SUCCESS ;;
             *) exit $OCF_SUCCESS ;;
         esac
         ;;

@@ -227,7 +227,7 @@ function adaptDatabase(text: string, nodes: string[], values: Map<string, string
   return text
     .replace(/postgres-reader/g, `${values.has("prefix") ? `${values.get("prefix")}-` : ""}$&`)
     .replace("version: 17", version === undefined ? "# $&" : `version: ${version}`)
-    .replace("synchronous: true", `synchronous: ${nodes.length !== 2}`);
+    .replace("synchronous: true", nodes.length === 2 ? "synchronous: when-possible" : "$&");
 }
 
 /** Galera serves clients only on the nodes where it is promoted. */

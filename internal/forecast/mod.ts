@@ -20,7 +20,7 @@ export {
 } from "./placement.ts";
 export {
   DATABASE_REMARKS,
-  type DatabaseRemark,
+  goesOnAlone,
   HINDRANCES,
   holdsCommitsBack,
 } from "./postgresql.ts";

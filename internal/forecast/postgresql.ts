@@ -1,56 +1,7 @@
-/** What ocf:muster:postgresql publishes about a standby. The agent is in `cmd/postgresql`. */
+/** Reads what ocf:muster:postgresql publishes about its servers. */
+import { type Hindrance, hindranceOf } from "../postgresql/mod.ts";
 
-export const HINDRANCES = [
-  "starting",
-  "connecting",
-  "disconnected",
-  "rewinding",
-  "copying",
-  "failing",
-  // It streams, but lacks logical slots of the primary.
-  "slots",
-  // There is a primary, and the standby waits for an order.
-  "diverged",
-  "foreign",
-  // There is no primary.
-  "electable",
-  "outdated",
-  "waiting",
-  "several",
-  "missing",
-] as const;
-
-/** What the agent has noticed about a server that works. Each is an attribute `ID-REMARK`, whose value has the details. */
-export const DATABASE_REMARKS = [
-  "refuses",
-  "mistake",
-  "not-synchronous",
-  "archive-fails",
-  "displaced",
-  "needs-restart",
-  "slots-lost",
-  "slots-stay",
-  "slots-missing",
-  "slots-unused",
-] as const;
-
-export type DatabaseRemark = (typeof DATABASE_REMARKS)[number];
-
-/** Why a standby does not replicate. */
-export interface Hindrance {
-  step: (typeof HINDRANCES)[number];
-  percent?: number;
-  /** What has failed, such as `start` or `copy`. */
-  task?: string;
-  error?: string;
-  /** What an order from the administrator has to name. */
-  timeline?: string;
-  /** Those that only this node has, if the agent could count them. */
-  commits?: number;
-  /** One of these nodes has to return; if there are none, all nodes have to answer. */
-  needed?: string[];
-  slots?: string[];
-}
+export { DATABASE_REMARKS, HINDRANCES, type Hindrance } from "../postgresql/mod.ts";
 
 interface Measured {
   state: "in-sync" | "behind";
@@ -73,6 +24,11 @@ export function holdsCommitsBack(id: string, attribute: Attributes): boolean {
   return attribute(`${id}-lag`) === "commits-wait";
 }
 
+/** Whether this primary acknowledges commits without a standby, although it would wait for one that is there. */
+export function goesOnAlone(id: string, attribute: Attributes): boolean {
+  return attribute(`${id}-lag`) === "alone";
+}
+
 export function measuredStandby(id: string, attribute: Attributes): Measured | undefined {
   const lag = attribute(`${id}-lag`);
   if (lag === undefined) return undefined;
@@ -88,34 +44,4 @@ export function measuredStandby(id: string, attribute: Attributes): Measured | u
   return state === "in-sync" || state === "behind"
     ? { state, evidence, lagBytes: Number(bytes) }
     : { state: "behind", evidence, hindrance: { step: "disconnected" } };
-}
-
-function hindranceOf(state: string): Hindrance {
-  const [step, first = "", ...rest] = state.split(" ");
-  switch (step) {
-    case "starting":
-    case "connecting":
-    case "rewinding":
-    case "electable":
-    case "outdated":
-      return { step };
-    case "copying":
-      return { step, percent: Number(first) || 0 };
-    case "failing":
-      return { step, timeline: first, task: rest[0] ?? "", error: rest.slice(1).join(" ") };
-    case "foreign":
-    case "several":
-    case "missing":
-      return { step, timeline: first };
-    case "diverged":
-      return {
-        step,
-        timeline: first,
-        ...(/^\d+$/.test(rest[0] ?? "") && { commits: Number(rest[0]) }),
-      };
-    case "waiting":
-      return { step, timeline: first, needed: rest[0]?.split(",") ?? [] };
-    default:
-      return { step: "disconnected" };
-  }
 }

@@ -21,7 +21,21 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "database-not-synchronous.next":
     "请从 postgresql.conf 中或用 ALTER SYSTEM RESET 删除该配置，然后重新加载。如果提交不应等待备库，请改为在资源上设置 synchronous=false。",
   "database-needs-restart.text": "{subject} 已更改的配置需要重启才能生效",
-  "database-needs-restart.next": "'muster rolling restart' 会逐个节点使其生效。",
+  "database-needs-restart.next":
+    "对该数据库运行 'muster restart' 即可使其生效，其间只切换一次主库。",
+  "database-old-program.text": "{subject} 的数据库服务仍在运行已被替换的程序",
+  "database-old-program.next":
+    "PostgreSQL 的更新要重启后才生效。对该数据库运行 'muster restart' 即可，其间只切换一次主库。",
+  "database-limit-raised.text": "{subject} 运行时的上限高于其配置值",
+  "database-limit-raised.next":
+    "数据库服务会沿用上一个主库的上限。要降低上限，请停止并重新启动整个数据库；参见 'muster help database'。如果只是各节点的文件不同，请将其改为一致。",
+  "database-disk-fills.text": "{subject} 的一块磁盘即将写满",
+  "database-disk-fills.next":
+    "请腾出空间或扩大文件系统。磁盘写满后，写入会失败，或数据库服务会退出。切勿删除 pg_wal 中的文件。",
+  "database-disk-fills.switch":
+    "请腾出空间，但切勿删除 pg_wal 中的文件。磁盘写满后，写入会失败，或数据库服务会退出。{node} 目前空间更多，此命令会使其成为主库。",
+  "database-alone.text": "{subject} 的主库正在没有备库的情况下提交",
+  "database-alone.next": "在备库追上之前，只有该节点拥有新的提交，因此其他节点不会自行接管。",
   "database-slots-stay.text": "{subject} 的一些复制槽在切换或故障转移时会留在原节点",
   "database-slots-stay.next":
     "从 PostgreSQL 17 起，带 failover 选项的逻辑复制槽会跟随主库。其他复制槽必须在新主库上重新创建；参见 'muster help database'。",
@@ -49,6 +63,7 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "replica.starting": "数据库服务正在启动",
   "replica.connecting": "正在连接主库",
   "replica.disconnected": "未连接到主库",
+  "replica.stalled": "它没有进展，因此将依次被重启、改用归档、重新复制",
   "replica.rewinding": "正在回退",
   "replica.copying": "正在复制数据库，已完成 {percent}%",
   "replica.failing": "出错（{task}）后仍在重试：{error}",

@@ -24,7 +24,21 @@ export const ENGLISH_REPLICATION = {
     "Remove the setting from postgresql.conf, or with ALTER SYSTEM RESET, and reload. If commits are not to wait for a standby, set synchronous=false on the resource instead.",
   "database-needs-restart.text": "Changed settings of {subject} wait for a restart",
   "database-needs-restart.next":
-    "'muster rolling restart' applies them on one node after the other.",
+    "'muster restart' with the database's name applies them, with one switch.",
+  "database-old-program.text": "Servers of {subject} still run a program that has been replaced",
+  "database-old-program.next":
+    "An update of PostgreSQL takes effect only at a restart. 'muster restart' with the database's name does that, with one switch.",
+  "database-limit-raised.text": "{subject} runs with a higher limit than its settings have",
+  "database-limit-raised.next":
+    "A server takes the limit over from the last primary. To lower it, stop and start the whole database; see 'muster help database'. If only the nodes' files differ, make them the same.",
+  "database-disk-fills.text": "A disk of {subject} is filling up",
+  "database-disk-fills.next":
+    "Make room, or enlarge the file system. On a full disk, writes fail or the server ends. Never delete files in pg_wal.",
+  "database-disk-fills.switch":
+    "Make room, but never delete files in pg_wal. On a full disk, writes fail or the server ends. {node} has more room for now, and this command makes it the primary.",
+  "database-alone.text": "The primary of {subject} commits without a standby",
+  "database-alone.next":
+    "Until a standby has caught up, only this node has the new commits, so no other takes over by itself.",
   "database-slots-stay.text":
     "{subject} has replication slots that a switch or failover would leave behind",
   "database-slots-stay.next":
@@ -56,6 +70,7 @@ export const ENGLISH_REPLICATION = {
   "replica.starting": "its server is starting",
   "replica.connecting": "it is connecting to the primary",
   "replica.disconnected": "it is not connected to the primary",
+  "replica.stalled": "it does not advance, so it is restarted, then given the archive, then copied",
   "replica.rewinding": "it is being rewound",
   "replica.copying": "it is copying the database, {percent}% done",
   "replica.failing": "it keeps trying after this error ({task}): {error}",

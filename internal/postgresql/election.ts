@@ -8,9 +8,12 @@
  * 4. Of the voters, the one with the newest timeline and the longest log has all those commits. Logs of one timeline have one
  *    writer, so the longer contains the shorter. A newer timeline began with all that was acknowledged before it, by this same
  *    argument. That needs numbers that only grow, so a promotion is recorded before it begins, and takes an unused number.
+ * 5. A primary that may go on alone has commits that no standby has, and an absent node's record does not show that. So only
+ *    a standby that the primary still vouched for may take its place (`alone.ts`).
  *
  * The positions must be read while there is no primary, so that no further commit can be acknowledged.
  */
+import { isAlone, type Synchrony } from "./alone.ts";
 import type { Position } from "./position.ts";
 import { listOf, type Promotion } from "./record.ts";
 
@@ -24,12 +27,12 @@ export interface Situation {
   isRecordCurrent: boolean;
   /** Where the last primary's shutdown checkpoint begins, if it has told the others. */
   endedAt: number | null;
-  /** The standbys that were in sync when their primary went. */
+  /** The standbys that were in sync when their primary went; with `when-possible`, those that it vouched for. */
   witnesses: readonly string[];
   /** The last primary was demoted just now, and stays. */
   isSwitch: boolean;
   /** The resource's parameter. The record can still say async, as it does until the first standby has caught up. */
-  synchronous: boolean;
+  synchronous: Synchrony;
 }
 
 export interface Election {
@@ -101,6 +104,9 @@ function weigh(situation: Situation, record: Promotion): Election {
   const waitFor = (needed: string[]): Election => ({ ...chosen("waiting", voters), needed });
   const absent = record.holders.filter((holder) => !isVoter(holder));
   const primary = voters.find(({ node }) => node === record.primary);
+  const mayBeAlone = situation.synchronous === "when-possible";
+  if (mayBeAlone && isAlone(record))
+    return primary ? chosen("proven", [primary]) : waitFor([record.primary]);
   const isPrimaryLast = primary !== undefined && (absent.length === 0 || situation.isRecordCurrent);
   if (isPrimaryLast && primary.timeline === record.timeline) return chosen("proven", voters);
   if (top?.timeline === record.timeline && top.lsn > (situation.endedAt ?? Infinity))
@@ -111,14 +117,18 @@ function weigh(situation: Situation, record: Promotion): Election {
   // A planned switch must also keep the commits that did not wait for a standby, even at a second try.
   const isPlanned = situation.isSwitch || (isReturning && situation.endedAt !== null);
   if (isPlanned && primary === undefined) return waitFor([record.primary]);
+  const isWitnessed = situation.witnesses.some(isVoter);
+  // The last primary's promotion has failed, but it had all commits when it was elected.
+  if (mayBeAlone && primary !== undefined)
+    return isPrimaryLast ? chosen("proven", voters) : waitFor(absent);
+  if (mayBeAlone && (record.mode !== "sync" || !isWitnessed)) return waitFor([record.primary]);
   const hasQuorum = absent.length <= 1 && absent.length < record.holders.length;
   if (record.mode === "sync") return hasQuorum ? chosen("proven", voters) : waitFor(absent);
   if (primary !== undefined) return isPrimaryLast ? chosen("unproven", voters) : waitFor(absent);
   // Asynchronous replication accepts the loss of a few seconds, but only from a standby that saw its primary go.
   // Where commits wait, no loss is accepted, even before the record says sync.
   const isLossless = hasQuorum && top?.timeline === record.timeline;
-  const mayGoOn =
-    !isReturning && situation.witnesses.some(isVoter) && (isLossless || !situation.synchronous);
+  const mayGoOn = !isReturning && isWitnessed && (isLossless || situation.synchronous === "never");
   return mayGoOn ? chosen("unproven", voters) : waitFor([record.primary]);
 }
 
@@ -177,18 +187,22 @@ function haveAllAnswered({ positions, instances }: Situation): boolean {
 /** The record to save before the elected node is promoted. `active` are the nodes that run the resource. */
 export function recordOfPromotion(
   own: Position,
-  { record, positions, synchronous }: Situation,
+  { record, positions, synchronous, isRecordCurrent }: Situation,
   { verdict, voters }: Election,
   options: { active: string[]; resumes: boolean },
 ): Promotion {
   const heardOf = positions.flatMap((each) =>
     each.system === own.system ? each.newestHistory : [],
   );
-  const unused = Math.max(record?.timeline ?? 0, own.timeline, ...heardOf) + 1;
+  // An absent node may have begun the next timeline at the same position, and no history would then tell the two apart.
+  const isLast = record === null || (isAlone(record) && record.primary === own.node);
+  const mayBeTaken = verdict !== "proven" && !isRecordCurrent && !isLast;
+  const recorded = (record?.timeline ?? 0) + (mayBeTaken ? 1 : 0);
+  const unused = Math.max(recorded, own.timeline, ...heardOf) + 1;
   const timeline = options.resumes ? own.timeline : unused;
   const begun = { system: own.system, timeline, primary: own.node };
   if (verdict !== "proven" || record === null)
     return { ...begun, unproven: timeline, mode: "async", holders: listOf(options.active) };
-  const mode = synchronous ? record.mode : "async";
+  const mode = synchronous === "never" ? "async" : record.mode;
   return { ...record, ...begun, mode, holders: listOf([...record.holders, ...voters]) };
 }

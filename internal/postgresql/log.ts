@@ -19,6 +19,14 @@ export function segmentOf(lsn: number, segmentBytes: number): string {
   return parts.map((part) => hex(Math.floor(part)).padStart(8, "0")).join("");
 }
 
+/** Where the file of the log with this name begins. */
+export function startOfSegment(name: string, segmentBytes: number): number {
+  const [high, low] = [name.slice(-16, -8), name.slice(-8)].map((each) =>
+    Number.parseInt(each, 16),
+  );
+  return high! * HALF + low! * segmentBytes;
+}
+
 function hex(value: number): string {
   return value.toString(16).toUpperCase();
 }

@@ -1,19 +1,10 @@
-/** The decisions of ocf:muster:postgresql. `cmd/postgresql` gathers their facts and carries them out. */
-export { type Election, elect, recordOfPromotion, type Situation } from "./election.ts";
-export { acknowledgers, mayNarrow, narrowed, type Standby, widened } from "./holders.ts";
-export { beginOf, forkOf, lsnNumber, lsnText, recordEnd, segmentOf } from "./log.ts";
-export { type Mark, markAtStart, mayResume, originOf } from "./origin.ts";
-export { type Position, parsePosition, positionText, withoutData } from "./position.ts";
-export { listOf, type Promotion, parsePromotion, promotionText } from "./record.ts";
-export { type Return, stepOfReturn } from "./return.ts";
-export {
-  awaitedSlots,
-  followingSlots,
-  isOurs,
-  missingSlots,
-  type Slot,
-  slotName,
-  stayingSlots,
-  surplusOnStandby,
-  unusedSlots,
-} from "./slots.ts";
+/**
+ * The agent ocf:muster:postgresql. The files here are its decisions, each with the reason why it is safe. `agent/` gathers
+ * their facts and carries them out, through the ports that `host/postgresql` makes real.
+ */
+export { isAction, perform, WORKER_ACTION } from "./agent/actions.ts";
+export { Failure, type Instance, messageOf, type Parameters } from "./agent/instance.ts";
+export { type NoteFiles, Notes, type Paths } from "./agent/notes.ts";
+export * from "./agent/ports.ts";
+export { lsnNumber, lsnText } from "./log.ts";
+export { DATABASE_REMARKS, HINDRANCES, type Hindrance, hindranceOf } from "./published.ts";

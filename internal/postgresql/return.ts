@@ -5,11 +5,13 @@
  *    that it does not have. The histories show that only for a log that came from the cluster's primaries (`origin.ts`).
  * 2. Commits are undone without a question only if no client can have been told of them. That is so if every promotion since
  *    the node's timeline was proven, because each then began with all acknowledged commits.
- * 3. A database that somebody has used is replaced only by an order, or if our own rewind has already spoilt it.
+ * 3. A database that somebody has used is replaced only by an order, if our own rewind has already spoilt it, or if it cannot
+ *    advance (`stall.ts`) and the primary has all of its commits. An order always leads to a rewind or a copy.
  * 4. The exception is a server that was opened by hand, while every commit waits for a standby and no other comes. Its database
  *    is set aside whole. That needs a log that agrees with the primary's beyond the last unproven promotion, so that all it has
  *    in addition was written outside the cluster.
  */
+import type { Mark } from "./origin.ts";
 import type { Position } from "./position.ts";
 import type { Promotion } from "./record.ts";
 
@@ -33,16 +35,20 @@ export interface Return {
   commits?: number | null | undefined;
 }
 
-/** count: count the commits, and ask again. displace: copy, and tell the administrator. foreign, diverged: wait for an order. */
+/**
+ * wait: for the server to open. count: count the commits, and ask again. displace: copy, and tell the administrator.
+ * foreign, diverged: wait for an order.
+ */
 type Step = "follow" | "rewind" | "copy" | "displace" | "wait" | "count" | "foreign" | "diverged";
 
 export function stepOfReturn(facts: Return): Step {
   const { record, own, rewind, isOrdered, commits } = facts;
   if (own.kind === "empty" || own.kind === "unused") return "copy";
   if (own.kind !== "used") {
+    if (isOrdered) return "copy";
     // A rewound server opens only once it has fetched what the primary wrote during the rewind.
     if (own.kind === "starting" && rewind === `${record.timeline}`) return "follow";
-    return rewind !== "" || (own.kind === "broken" && isOrdered) ? "copy" : "wait";
+    return rewind === "" ? "wait" : "copy";
   }
   if (own.system !== record.system) return isOrdered ? "copy" : "foreign";
   if (own.origin === "outside" || own.timeline < facts.adopted) {
@@ -50,8 +56,23 @@ export function stepOfReturn(facts: Return): Step {
     const hasOnlyOwnChanges = own.timeline > facts.adopted && facts.fork > facts.provenFrom;
     return facts.isNeeded && hasOnlyOwnChanges ? "displace" : "diverged";
   }
-  if (facts.replayed <= facts.fork) return "follow";
-  const isProven = own.timeline >= record.unproven && own.timeline < record.timeline;
+  if (facts.replayed <= facts.fork) return isOrdered ? "copy" : "follow";
+  // The numbers alone can mislead, since an order on a node with an old record takes one that is in use.
+  const isProven =
+    own.timeline >= record.unproven &&
+    own.timeline < record.timeline &&
+    facts.fork > facts.provenFrom;
   if ((isProven && own.origin === "cluster") || commits === 0 || isOrdered) return "rewind";
   return commits === undefined ? "count" : "diverged";
+}
+
+/** Whether the primary has every commit of a server that does not open, as far as a client can have been told of it. */
+export function mayReplace(
+  record: Promotion,
+  { system, mark, newestHistory }: { system: string; mark: Mark | null; newestHistory: number },
+): boolean {
+  if (system !== record.system || mark === null || mark.role === "outside") return false;
+  // A promotion that has failed leaves a mark for a timeline that the log never reached.
+  const timeline = Math.min(mark.timeline, newestHistory);
+  return timeline >= record.unproven && mark.timeline <= record.timeline;
 }

@@ -1,6 +1,6 @@
 /**
- * Replication slots. From version 17 on, PostgreSQL copies a logical slot that has the option `failover` to each standby that
- * streams through a physical slot. The agent keeps such physical slots only while they are needed, since each holds back log.
+ * Replication slots. Each standby streams through a physical slot, so that the primary keeps the log which it still needs.
+ * From version 17 on, PostgreSQL also copies each logical slot that has the option `failover` to such a standby.
  */
 import { MD5 } from "bun";
 import type { Standby } from "./holders.ts";
@@ -21,6 +21,8 @@ export interface Slot {
 }
 
 const PREFIX = "muster_standby_";
+/** An idle slot can also keep old rows from being vacuumed, so it ends even if it holds back little log. */
+const MOST_IDLE_MS = 3_600_000;
 
 /** The name of a slot has at most 63 lower-case letters, digits and underscores. */
 export function slotName(node: string): string {
@@ -70,9 +72,34 @@ export function unusedSlots(
 ): string[] {
   return namesOf(
     slots,
-    ({ isActive, keptBytes, follows, isCopy }) =>
-      !isActive && (keptBytes > leastBytes || (isStandby && follows && !isCopy)),
+    (slot) =>
+      !slot.isActive &&
+      !isOurs(slot) &&
+      (slot.keptBytes > leastBytes || (isStandby && slot.follows && !slot.isCopy)),
   );
+}
+
+/**
+ * How much log the primary keeps for a standby: half of the room that the log could take. The other half is for the data that
+ * the same statements write, and for the log until the next checkpoint. `before` stays while it is near, to spare reloads.
+ */
+export function slotBound(freeBytes: number, logBytes: number, before: number | null): number {
+  const bound = (freeBytes + logBytes) / 2;
+  return before !== null && Math.abs(before - bound) <= bound / 10 ? before : Math.floor(bound);
+}
+
+/** Those of our slots that the primary gives up. `idleMs` has the time since each idle one was last used. */
+export function expiredSlots(
+  slots: readonly Slot[],
+  boundBytes: number,
+  idleMs: (name: string) => number,
+): string[] {
+  return slots
+    .filter(isOurs)
+    .filter(
+      (slot) => slot.isLost || slot.keptBytes > boundBytes || idleMs(slot.name) > MOST_IDLE_MS,
+    )
+    .map(({ name }) => name);
 }
 
 /**

@@ -1,6 +1,11 @@
 /** Broken replication as findings. `forecast/replication.ts` knows how each agent shows it. */
 import { knownAgent } from "../cib/mod.ts";
-import { DATABASE_REMARKS, forcedBootstrap, holdsCommitsBack } from "../forecast/mod.ts";
+import {
+  DATABASE_REMARKS,
+  forcedBootstrap,
+  goesOnAlone,
+  holdsCommitsBack,
+} from "../forecast/mod.ts";
 import { asMessage, joined, type Message, nameList, say } from "../messages/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
@@ -68,6 +73,7 @@ function why({ hindrance, lagBytes, evidence }: Replica): Message {
     case "starting":
     case "connecting":
     case "disconnected":
+    case "stalled":
     case "rewinding":
       return say(`replica.${hindrance.step}`);
     case "copying":
@@ -84,19 +90,30 @@ function why({ hindrance, lagBytes, evidence }: Replica): Message {
   }
 }
 
+/** Whether a promoted instance of the resource has published that. */
+function primarySays(
+  says: typeof holdsCommitsBack,
+  { id, instances }: ResourceState,
+  nodes: Facts["nodes"],
+): boolean {
+  const isPromotedOn = (name: string): boolean =>
+    instances.some(({ node, state }) => node === name && state === "promoted");
+  return nodes.some(
+    ({ name, attributes }) => isPromotedOn(name) && says(id, (key) => attributes[key]),
+  );
+}
+
 export function commitsWaiting({ resources, nodes }: Facts): Finding[] {
-  const waitsOn = (id: string, node: string): boolean =>
-    holdsCommitsBack(id, (key) => nodes.find(({ name }) => name === node)?.attributes[key]);
   return resources
-    .filter(({ id, instances }) =>
-      instances.some(({ node, state }) => state === "promoted" && waitsOn(id, node)),
-    )
+    .filter((resource) => primarySays(holdsCommitsBack, resource, nodes))
     .map(({ id }) => finding("commits-wait", id));
 }
 
 /** What ocf:muster:postgresql has noticed about servers that work. Missing slots make a standby count as behind instead. */
 export function* databaseRemarks({ resources, nodes }: Facts): Generator<Finding> {
-  for (const { id } of resources.filter(({ agent }) => agent === "ocf:muster:postgresql"))
+  for (const resource of resources.filter(({ agent }) => agent === "ocf:muster:postgresql")) {
+    const { id } = resource;
+    if (primarySays(goesOnAlone, resource, nodes)) yield finding("database-alone", id);
     for (const remark of DATABASE_REMARKS.filter((each) => each !== "slots-missing")) {
       const valueOn = ({ attributes }: Facts["nodes"][number]): string =>
         attributes[`${id}-${remark}`] ?? "";
@@ -106,8 +123,27 @@ export function* databaseRemarks({ resources, nodes }: Facts): Generator<Finding
         .map(([value, same]) => `${same.map(({ name }) => name).join(", ")}: ${value}`)
         .join("; ");
       // It names no nodes, or planned work would take it for a new finding after each switch.
-      yield finding(`database-${remark}`, id, [], detail);
+      yield remark === "disk-fills"
+        ? fillingDisks(resource, concerned, detail)
+        : finding(`database-${remark}`, id, [], detail);
     }
+  }
+}
+
+/** A switch is only offered, because the standbys have the same data, and usually fill up next. */
+function fillingDisks(resource: ResourceState, filling: Facts["nodes"], detail: string): Finding {
+  const { id, parents, instances, replicas = [] } = resource;
+  const fills = (node: string): boolean => filling.some(({ name }) => name === node);
+  const node = replicas.find((each) => each.state === "in-sync" && !fills(each.node))?.node;
+  if (
+    node === undefined ||
+    !instances.some((each) => each.state === "promoted" && fills(each.node))
+  )
+    return finding("database-disk-fills", id, [], detail);
+  const command = ["resource", "move", parents[0] ?? id, node, "--promoted"];
+  const found = finding("database-disk-fills", id, command);
+  const next = say("database-disk-fills.switch", { node });
+  return { ...found, ...sentencesOf({ ...messagesOf(found), next }, detail) };
 }
 
 /** Where an agent waits, because going on could lose commits. */

@@ -365,6 +365,28 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     expect(db.sql(stray, "select to_regclass('experiment')")).toBe("");
   },
 
+  async "a reader's query holds up no switch, and a standby that was paused takes over"(db) {
+    const [primary, next, other] = await db.whole();
+    const slots = "select count(*) from pg_replication_slots where active";
+    await db.until("both stream through slots", () => db.sql(primary, slots) === "2");
+    db.sql(next, "alter system set max_standby_streaming_delay = -1", "select pg_reload_conf()");
+    const query = db.psql(next, OWNER, "select pg_sleep(600), count(*) from written");
+    const reader = Bun.spawn(db.words("psql", ...query), { cwd: "/", stderr: "ignore" });
+    const has = (event: string): boolean =>
+      db.sql(next, `select count(*) from pg_stat_activity where wait_event = '${event}'`) === "1";
+    await db.until("the reader reads", () => has("PgSleep"));
+    db.sql(primary, "alter table written set (fillfactor = 90), alter n set not null");
+    await db.until("the replay waits for it", () => has("relation"));
+    db.must("pcs", "resource", "move", "db-clone", next, "--promoted");
+    expect(await reader.exited).not.toBe(0);
+    db.sql(next, "alter system reset all", "select pg_reload_conf()");
+    await db.whole();
+    db.sql(other, "select pg_wal_replay_pause()");
+    db.write(next);
+    db.must("pcs", "resource", "move", "db-clone", other, "--promoted");
+    expect((await db.whole())[0]).toBe(other);
+  },
+
   async "a slot that would not follow the primary is reported"(db) {
     const [primary] = await db.whole();
     db.sql(primary, "select pg_create_physical_replication_slot('backups', true)");
@@ -462,7 +484,13 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
       }
       db.sql("subscriber", "drop subscription changes");
       await db.until("no slot is left", () =>
-        NODES.every((node) => db.sql(node, "select count(*) from pg_replication_slots") === "0"),
+        NODES.every(
+          (node) =>
+            db.sql(
+              node,
+              "select count(*) from pg_replication_slots where slot_type = 'logical'",
+            ) === "0",
+        ),
       );
     } finally {
       db.byHand("subscriber", "stop");
@@ -538,14 +566,17 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     db.must("pcs", "node", "standby", restored, "--wait=170");
     rmSync(data, { recursive: true });
     db.backUp(primary, data);
-    db.sql(primary, "alter system set wal_keep_size = 0", "select pg_reload_conf()");
+    const little = ["wal_keep_size", "max_slot_wal_keep_size"].map(
+      (each) => `alter system set ${each} = 0`,
+    );
+    db.sql(primary, ...little, "select pg_reload_conf()");
     for (let round = 0; round < 4; round++) {
       db.write(primary);
       await db.archive(primary);
     }
     db.must("pcs", "node", "unstandby", restored);
     await db.whole();
-    db.sql(primary, "alter system reset wal_keep_size", "select pg_reload_conf()");
+    db.sql(primary, "alter system reset all", "select pg_reload_conf()");
     expect(Bun.spawnSync(["grep", "-rq", "restored log file", join(data, "log")]).success).toBe(
       true,
     );

@@ -184,6 +184,7 @@ test.each([
   [{ "data-lag": "behind 310378496" }, "node2: 296 MiB behind"],
   [{ "data-lag": "disconnected" }, "node2: it is not connected to the primary"],
   [{ "data-lag": "in-sync 0", "data-state": "copying 43" }, "43% done"],
+  [{ "data-lag": "in-sync 0", "data-state": "stalled" }, "it does not advance"],
   [{ "data-state": "failing 5 copy 9 MiB are free" }, "(copy): 9 MiB are free"],
   [{ "data-lag": "in-sync 0", "data-slots-missing": "changes" }, "copy of the slot changes"],
 ])("a measured standby with %j holds planned work back", (attributes, told) => {
@@ -220,6 +221,25 @@ test("what the agent has noticed about servers that work becomes findings with i
     "warning database-slots-stay node2: barman",
     "notice database-needs-restart node2: shared_buffers",
   ]);
+});
+
+test("a primary whose disk fills up is offered a switch to a standby that has room", () => {
+  const found = (...nodes: number[]): unknown => {
+    const now = database({ "data-lag": "in-sync 0" });
+    for (const at of nodes) now.nodes[at]!.attributes["data-disk-fills"] = "/db 93%";
+    const { kind, detail, fix } = judge(now).findings[0]!;
+    return [kind, detail, fix];
+  };
+  const move = "pcs resource move data-clone node3 --promoted";
+  expect(found(0, 1)).toEqual(["database-disk-fills", "node1, node2: /db 93%", move]);
+  expect(found(0, 1, 2)).toEqual(["database-disk-fills", "node1, node2, node3: /db 93%", ""]);
+  expect(found(1)).toEqual(["database-disk-fills", "node2: /db 93%", ""]);
+});
+
+test("a primary that has gone on alone is a notice, since its standby has a finding of its own", () => {
+  const now = database({});
+  now.nodes[0]!.attributes["data-lag"] = "alone";
+  expect(judge(now).findings).toMatchObject([{ kind: "database-alone", severity: "notice" }]);
 });
 
 test("commits that wait for a standby are an outage", () => {

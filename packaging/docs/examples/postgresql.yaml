@@ -7,7 +7,7 @@ resources:
       postgres:
         agent: ocf:muster:postgresql
         parameters:
-          # Each commit waits for one standby. In a pair, writes would then stop with either node.
+          # Each commit waits for one standby. A pair needs when-possible, or writes would stop with either node.
           synchronous: true
           # Needed only if several versions are installed.
           version: 17

@@ -5,31 +5,72 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { type Instance, readInstance } from "../../../cmd/postgresql/instance.ts";
-import { ask } from "../../../cmd/postgresql/programs.ts";
-import { ensureOneFileSystem, ensureOwnFolder, moveData } from "../../../cmd/postgresql/repairs.ts";
-import { guardedRestore } from "../../../cmd/postgresql/server.ts";
 import { Limits } from "../../../internal/base/mod.ts";
+import { filesOf } from "../../../internal/host/postgresql/files.ts";
+import { readInstance } from "../../../internal/host/postgresql/mod.ts";
+import { localQueries } from "../../../internal/host/postgresql/queries.ts";
+import { ensureOneFileSystem, ensureOwnFolder } from "../../../internal/postgresql/agent/copy.ts";
+import { guardedRestore } from "../../../internal/postgresql/agent/server.ts";
+import { type Instance, Notes } from "../../../internal/postgresql/mod.ts";
+import { parsePromotion } from "./rules.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "postgresql-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function instance(datadir: string, uid = userInfo().uid): Instance {
   const owner = { name: "postgres", uid, gid: userInfo().gid, home: folder };
-  return { bindir: folder, datadir, aside: `${datadir}.muster`, owner } as Instance;
+  const db = { bindir: folder, datadir, aside: `${datadir}.muster`, owner } as Instance;
+  return { ...db, files: filesOf(db) };
 }
+
+const { moveFolder } = instance(folder).files.asRoot;
 
 test("a full server is asked as a standby would, in whichever language it refuses", async () => {
   const psql = `#!/bin/sh
-    case "$*" in *replication=database*) echo 1 ;; *) echo 'ВАЖНО:  слишком много клиентов' >&2; exit 2 ;; esac`;
+    case "$*" in *replication=database*) echo true ;; *) echo 'ВАЖНО:  слишком много клиентов' >&2; exit 2 ;; esac`;
   writeFileSync(join(folder, "psql"), psql, { mode: 0o755 });
-  expect(await ask(instance(folder), "", ["select 1"])).toMatchObject({ code: 0, output: "1" });
+  expect(await localQueries(instance(folder)).isPrimary()).toBe(true);
+});
+
+test("a query to a server that hangs ends", async () => {
+  writeFileSync(join(folder, "psql"), "#!/bin/sh\nexec sleep 600", { mode: 0o755 });
+  await expect(localQueries(instance(folder)).survey(50)).rejects.toMatchObject({ kind: "silent" });
+});
+
+test("the notes of 0.5.0 and 0.6.0 open, and are written as they read them", () => {
+  const [before, next] = ["7 4 a 2 sync a,b,c", "7 5 b 2 sync a,b,c"];
+  const election = { before: parsePromotion(before), next: parsePromotion(next) };
+  const cases: [Parameters<Notes["get"]>[0], string, unknown][] = [
+    ["paths", "/bin\n/etc/pg\n/data", { bindir: "/bin", pgdata: "/etc/pg", datadir: "/data" }],
+    ["worker", "4711", 4711],
+    ["promoted", "", true],
+    ["expects", "812.5 stop", { sinceMs: 812_500, willStop: true }],
+    ["elected", `${before}\n${next}\n`, { ...election, way: "promotes" }],
+    ["elected", `\n${next}\nresumes`, { ...election, before: null, way: "resumes" }],
+    ["positions", "0/3000148\n1/0", [0x3000148, 2 ** 32]],
+    ["standbys", "a,b", ["a", "b"]],
+    ["lost-slots", "", []],
+    [
+      "limits",
+      "max_connections = 150\nreserved_connections = 2",
+      { max_connections: 150, reserved_connections: 2 },
+    ],
+  ];
+  const notes = new Notes(instance(folder).files, folder);
+  for (const [name, text, value] of cases) {
+    writeFileSync(notes.pathOf(name), `${text}\n`);
+    expect<unknown>(notes.get(name)).toEqual(value);
+    notes.forget(name);
+    notes.set(name, value as never);
+    expect(readFileSync(notes.pathOf(name), "utf8")).toBe(`${text}\n`);
+  }
 });
 
 test("the administrator's restore_command runs from its note, and only for log that is needed", () => {
@@ -55,13 +96,25 @@ test("the folder of the data must be its owner's, or be named by the resource", 
     expect(() => ensureOwnFolder(instance(datadir))).not.toThrow();
     expect(() => ensureOwnFolder(instance(datadir, other))).toThrow("does not belong to postgres");
   }
-  process.env["OCF_RESKEY_datadir"] = present;
+  const named = { ...instance(present, other), isFolderNamed: true };
+  expect(() => ensureOwnFolder(named)).not.toThrow();
+  mkdirSync(`${present}.muster`);
+  expect(() => ensureOwnFolder(named)).toThrow("present.muster does not");
+});
+
+test.each([
+  ["", "always", undefined],
+  ["no", "never", undefined],
+  ["when-possible", "when-possible", undefined],
+  ["when_possible", "always", "when_possible"],
+])("synchronous=%s", async (value, synchronous, unknown) => {
+  const variables = { OCF_RESKEY_CRM_meta_on_node: "a", OCF_RESKEY_synchronous: value };
+  Object.assign(process.env, variables);
   try {
-    expect(() => ensureOwnFolder(instance(present, other))).not.toThrow();
-    mkdirSync(`${present}.muster`);
-    expect(() => ensureOwnFolder(instance(present, other))).toThrow("present.muster does not");
+    const db = await readInstance(true);
+    expect<unknown>([db.synchronous, db.unknownSynchrony]).toEqual([synchronous, unknown]);
   } finally {
-    delete process.env["OCF_RESKEY_datadir"];
+    for (const name of Object.keys(variables)) delete process.env[name];
   }
 });
 
@@ -92,7 +145,7 @@ test("old data are set aside even where their folder cannot be renamed", () => {
   try {
     mkdirSync(old);
     for (const name of ["PG_VERSION", "table"]) writeFileSync(join(old, name), "17");
-    moveData(old, join(other, "kept"));
+    moveFolder(old, join(other, "kept"));
     expect(readdirSync(join(other, "kept")).sort()).toEqual(["PG_VERSION", "table"]);
     expect(existsSync(old)).toBe(false);
   } finally {
@@ -100,15 +153,15 @@ test("old data are set aside even where their folder cannot be renamed", () => {
   }
 });
 
-test("a copy of old data that breaks off does not get the name of a complete one", () => {
+test("old data stay whole until their copy has its name", () => {
   const [old, other] = [join(folder, "whole"), mkdtempSync("/dev/shm/postgresql-")];
   try {
     mkdirSync(old);
     for (const name of ["PG_VERSION", "table"]) writeFileSync(join(old, name), "17");
-    // The file cannot replace a folder, so the copy fails after it has begun.
-    mkdirSync(join(other, "moving/table"), { recursive: true });
-    expect(() => moveData(old, join(other, "kept"))).toThrow("table");
-    expect(readdirSync(other)).toEqual(["moving"]);
+    // The copy cannot replace a file, so it fails at its last step.
+    writeFileSync(join(other, "kept"), "");
+    expect(() => moveFolder(old, join(other, "kept"))).toThrow("kept");
+    expect(readdirSync(other).sort()).toEqual(["kept", "moving"]);
     expect(readdirSync(old).sort()).toEqual(["PG_VERSION", "table"]);
   } finally {
     rmSync(other, { recursive: true });
@@ -117,7 +170,7 @@ test("a copy of old data that breaks off does not get the name of a complete one
 
 test("no copy begins on another file system, from where it could not replace the data", () => {
   const at = (aside: string) => () =>
-    ensureOneFileSystem({ datadir: join(folder, "main"), aside } as Instance);
+    ensureOneFileSystem({ ...instance(join(folder, "main")), aside });
   expect(at("/dev/shm")).toThrow("is on another file system");
   // A link to there is no mount point itself.
   const elsewhere = mkdtempSync("/dev/shm/postgresql-");

@@ -4,6 +4,7 @@ import {
   awaitedSlots,
   type Election,
   elect,
+  expiredSlots,
   forkOf,
   lsnNumber,
   lsnText,
@@ -18,12 +19,13 @@ import {
   type Situation,
   type Slot,
   segmentOf,
+  slotBound,
   slotName,
   stayingSlots,
   stepOfReturn,
   surplusOnStandby,
   unusedSlots,
-} from "../../../internal/postgresql/mod.ts";
+} from "./rules.ts";
 
 /** The verdict of node a. A position is "NODE KIND SYSTEM TIMELINE LSN NEWEST_HISTORY", as 0.5.0 writes it too. */
 function verdict(
@@ -41,7 +43,8 @@ function verdict(
     witnesses: [],
     isSwitch: false,
   };
-  const situation = { record, positions, synchronous: record?.mode === "sync", ...usual, ...more };
+  const synchronous = record?.mode === "sync" ? "always" : "never";
+  const situation: Situation = { record, positions, synchronous, ...usual, ...more };
   const { verdict, best, needed } = elect(positions[0]!, situation, more.ordered === true);
   return `${verdict} ${verdict === "other" ? best : verdict === "waiting" ? needed : ""}`.trim();
 }
@@ -164,6 +167,25 @@ test("an asynchronous standby takes over only if it was in sync, and the primary
   expect(verdict(PAIR, [...alone, "b starting 0 0 0 4"], { witnesses: ["a"] })).toBe("waiting b");
 });
 
+test("where the primary may go on alone, only a standby that it vouches for takes over", () => {
+  const [sync, own] = ["7 4 b 2 sync a,b", ["a used 7 4 90 4"]];
+  const pair = { instances: 2, synchronous: "when-possible" } as const;
+  expect(verdict(sync, own, { ...pair, witnesses: ["a"] })).toBe("proven");
+  expect(verdict(sync, own, pair)).toBe("waiting b");
+  expect(verdict(PAIR, own, { ...pair, witnesses: ["a"] })).toBe("waiting b");
+  expect(verdict(PAIR, own, { ...pair, ordered: true })).toBe("unproven");
+});
+
+test("such a primary returns alone after a boot only if it was alone before", () => {
+  const booted = { instances: 2, synchronous: "when-possible", isRecordCurrent: false } as const;
+  expect(verdict("7 4 a 2 async a", ["a used 7 4 90 4"], booted)).toBe("proven");
+  expect(verdict("7 4 a 2 sync a,b", ["a used 7 4 90 4"], booted)).toBe("waiting b");
+  // So no other node is elected from that record, even with the whole log.
+  const caughtUp = ["a used 7 4 90 4", "b used 7 4 90 4"];
+  expect(verdict("7 4 b 2 async b", caughtUp, booted)).toBe("other b");
+  expect(verdict("7 4 b 2 async b", [caughtUp[0]!], { ...booted, endedAt: 80 })).toBe("waiting b");
+});
+
 test("a standby with the last checkpoint of a primary that has left has all commits", () => {
   const told = (endedAt: number) => verdict(PAIR, ["a used 7 4 90 4"], { endedAt });
   expect([80, 90].map(told)).toEqual(["proven", "waiting b"]);
@@ -266,6 +288,17 @@ test.each([
 });
 
 test.each([
+  ["one that would follow", "used 7 4 9 4", "", "copy"],
+  ["a rewound server that does not open", "starting 0 0 0 4", "4", "copy"],
+  ["a server that does not start", "broken 0 0 0 4", "", "copy"],
+  ["commits of its own", "used 7 1 99 1", "", "rewind"],
+])("an order wins over %s", (_, position, rewind, step) => {
+  const [record, own] = [parsePromotion(THREE)!, parsePosition("a", `4 ${position}`, 4)!];
+  const facts = { record, own, rewind, adopted: 0, fork: 50, provenFrom: 0, isNeeded: false };
+  expect<string>(stepOfReturn({ ...facts, replayed: own.lsn, isOrdered: true })).toBe(step);
+});
+
+test.each([
   ["was promoted by hand", "used 7+outside 5 99 5", 40, "displace"],
   ["may also have commits that a promotion went without", "used 7+outside 5 99 5", 50, "diverged"],
   ["has another database", "used 8+outside 5 99 5", 40, "foreign"],
@@ -339,6 +372,26 @@ test("subscribers wait for the standbys that are in sync, or else for every hold
   ];
   expect(awaitedSlots(slots, standbys, ["a", "b", "c"])).toEqual(["muster_standby_b"]);
   expect(awaitedSlots(slots, [], ["a", "b", "c"])).toHaveLength(2);
+});
+
+test("the primary gives up only a slot of its own that is lost, too large or long idle", () => {
+  const [lost, large, idle, good] = ["a", "b", "c", "d"].map(slotName) as string[];
+  const slots = [
+    slot(lost!, { isLost: true }),
+    slot(large!, { isActive: true, keptBytes: 101 }),
+    slot(idle!),
+    slot(good!, { keptBytes: 100 }),
+    slot("barman", { keptBytes: 999 }),
+  ];
+  const idleMs = (name: string): number => (name === good ? 3_000_000 : name === idle ? 4e6 : 0);
+  expect(expiredSlots(slots, 100, idleMs)).toEqual([lost!, large!, idle!]);
+  expect(unusedSlots(slots, 8, false)).toEqual(["barman"]);
+});
+
+test("the bound of the slots is half of the room for the log, and changes only with that", () => {
+  expect([slotBound(900, 100, null), slotBound(100, 860, 500), slotBound(100, 500, 500)]).toEqual([
+    500, 500, 300,
+  ]);
 });
 
 test("each node has a slot of its own, with a valid name", () => {

@@ -1,7 +1,7 @@
-/** Seeded histories of crashes, lag, power cuts, rewinds, restores and promotions by hand. HISTORIES=N runs more or fewer. */
+/** Seeded histories of crashes, lag, cuts, power cuts, rewinds, restores and promotions by hand. HISTORIES=N runs more or fewer. */
 import { expect, test } from "bun:test";
-import * as real from "../../../internal/postgresql/mod.ts";
 import { Model, type Rules } from "./model.ts";
+import * as real from "./rules.ts";
 
 const HISTORIES = Number(process.env["HISTORIES"] ?? 25_000);
 const STEPS = 80;
@@ -25,6 +25,7 @@ test("no acknowledged commit is lost, and the database returns whenever that is 
   const kinds = [
     "proven promotions",
     "promotions by hand",
+    "commits without a standby",
     "resumptions",
     "restores",
     "rewinds",
@@ -73,6 +74,32 @@ test.each<[string, Partial<Rules>, RegExp]>([
         real.recordOfPromotion(own, { ...situation, positions: [] }, ...rest),
     },
     /number that is taken/,
+  ],
+  [
+    "a primary that goes on alone before a silent standby is fenced",
+    { areAllTold: () => true },
+    /commit is lost/,
+  ],
+  [
+    "a standby that takes over by its record alone",
+    {
+      elect(own, situation, isOrdered) {
+        const isLoose = situation.synchronous === "when-possible";
+        const witnesses = isLoose
+          ? situation.positions.map(({ node }) => node)
+          : situation.witnesses;
+        return real.elect(own, { ...situation, witnesses }, isOrdered);
+      },
+    },
+    /commit is lost/,
+  ],
+  [
+    "a former primary of a pair that trusts its record after a boot",
+    {
+      elect: (own, situation, isOrdered) =>
+        real.elect(own, { ...situation, isRecordCurrent: true }, isOrdered),
+    },
+    /commit is lost/,
   ],
   [
     "a rewind without a question",

@@ -2,8 +2,9 @@
  * A database on a few nodes, whose agents are the pure functions of `internal/postgresql`. The model knows what no agent does:
  * which record is which, and which commits a client was told of. The position of a record is its place in the log.
  */
-import * as real from "../../../internal/postgresql/mod.ts";
+
 import { SeededRandom } from "../../simulator/random.ts";
+import * as real from "./rules.ts";
 
 export type Rules = typeof real;
 
@@ -30,6 +31,14 @@ interface Node {
   /** What a restored backup has to reach. */
   goal: number;
   wasInSync: boolean;
+  isVouched: boolean;
+  /** It runs, but hears nothing of the others until it is fenced or the cut ends. */
+  isCutOff: boolean;
+  /** The cluster has made sure that it is off. */
+  isFenced: boolean;
+  /** Its copy of the record, and the number of that change. */
+  saved: { record: real.Promotion | null; change: number };
+  hasSeenPrimary: boolean;
   ended: { timeline: number; at: number } | null;
 }
 
@@ -59,13 +68,17 @@ export class Model {
   readonly #rules: Rules;
   readonly #random: SeededRandom;
   readonly #nodes: Node[];
-  readonly #synchronous: boolean;
+  readonly #synchronous: real.Synchrony;
   readonly #hasUnloggedTables: boolean;
   #record: real.Promotion | null = null;
   #adopted = 0;
   #primary: Node | null = null;
   /** synchronous_standby_names */
   #names: string[] = [];
+  #isAlone = false;
+  #changes = 0;
+  /** The highest timeline that was recorded when an order promoted a node with an older record. */
+  #overruled = 0;
   #waiting: number[] = [];
   /** Every primary has to have these. */
   #acknowledged: number[] = [];
@@ -79,8 +92,10 @@ export class Model {
     this.#rules = rules;
     const random = new SeededRandom(seed);
     this.#random = random;
-    const size = random.pick([2, 3, 3, 3, 3, 4, 5]);
-    this.#synchronous = random.chance(size === 2 ? 0.2 : 0.9);
+    const size = random.pick([2, 2, 2, 3, 3, 3, 3, 4, 5]);
+    const usual = size === 2 ? "when-possible" : "always";
+    const other = random.pick(["always", "when-possible", "never"] as const);
+    this.#synchronous = random.chance(0.6) ? usual : other;
     this.#hasUnloggedTables = random.chance(0.3);
     this.#nodes = ["a", "b", "c", "d", "e"].slice(0, size).map((name) => {
       return {
@@ -90,6 +105,11 @@ export class Model {
         isConnected: false,
         goal: 0,
         wasInSync: false,
+        isVouched: false,
+        isCutOff: false,
+        isFenced: false,
+        saved: { record: null, change: 0 },
+        hasSeenPrimary: false,
         ended: null,
       };
     });
@@ -111,6 +131,7 @@ export class Model {
       const node = this.#random.pick(this.#nodes);
       if (this.#random.chance(0.22)) this.#fault(node);
       else if (!node.isUp) this.#idle(node);
+      else if (node.isCutOff) this.#endCut(node);
       else if (this.#primary === null) this.#elect(node);
       else if (node === this.#primary) this.#serve(node);
       else this.#follow(node, this.#primary);
@@ -126,17 +147,57 @@ export class Model {
     if (draw < 0.08) for (const each of this.#nodes) this.#crash(each);
     else if (draw < 0.3) this.#crash(this.#primary ?? node);
     else if (draw < 0.6) this.#crash(node);
-    else if (draw < 0.8) node.isConnected = false;
+    else if (draw < 0.8) this.#disconnect(node);
     else if (this.#primary !== null) this.#demote(this.#primary);
+  }
+
+  /** Only here can a node get quorum with an old record, and so promote a standby that has missed commits. */
+  get #isLoosePair(): boolean {
+    return this.#nodes.length === 2 && this.#synchronous === "when-possible";
+  }
+
+  #disconnect(node: Node): void {
+    node.isConnected = false;
+    const isStandby = node.isUp && this.#primary !== null && node !== this.#primary;
+    if (this.#isLoosePair && isStandby && this.#random.chance(0.7)) node.isCutOff = true;
+  }
+
+  /** It is fenced, or it gets the arbitrator's vote once the other is gone, or the network returns. */
+  #endCut(node: Node): void {
+    const other = this.#nodes.find((each) => each !== node)!;
+    if (other.isUp && this.#random.chance(0.7)) return;
+    node.isCutOff = false;
+    if (other.isUp && this.#random.chance(0.5)) this.#crash(node);
+    else this.#meet();
+  }
+
+  get #present(): Node[] {
+    return this.#nodes.filter(({ isUp, isCutOff }) => isUp && !isCutOff);
+  }
+
+  /** The nodes that are present take the newest of their records. */
+  #meet(): void {
+    if (!this.#isLoosePair) return;
+    const [newest] = this.#present.map(({ saved }) => saved).sort((a, b) => b.change - a.change);
+    for (const each of this.#present) each.saved = newest!;
+    this.#record = newest!.record;
+  }
+
+  #save(record: real.Promotion, nodes = this.#present): void {
+    this.#record = real.parsePromotion(real.promotionText(record));
+    const saved = { record: this.#record, change: ++this.#changes };
+    for (const each of nodes) each.saved = saved;
   }
 
   #crash(node: Node): void {
     Object.assign(node, { isUp: false, isConnected: false, wasInSync: false, ended: null });
+    Object.assign(node, { isVouched: false, isCutOff: false, hasSeenPrimary: false });
     if (node === this.#primary) this.#losePrimary();
   }
 
   #losePrimary(): void {
     this.#primary = null;
+    this.#isAlone = false;
     this.#waiting = [];
     for (const each of this.#nodes) each.isConnected = false;
   }
@@ -147,7 +208,10 @@ export class Model {
     const ended = { timeline: timelineOf(data), at: data.log.length };
     data.log.push(++this.#lastRecord);
     data.isShutDown = true;
-    for (const each of this.#nodes.filter(({ isUp }) => isUp)) {
+    const others = this.#present.map(({ name }) => name);
+    if (this.#synchronous === "when-possible" && this.#random.chance(0.8))
+      this.#save(this.#rules.handedOver(this.#record!, others));
+    for (const each of this.#present) {
       each.ended = ended;
       if (each.isConnected && this.#random.chance(0.7)) this.#stream(each, data, Infinity);
     }
@@ -158,6 +222,8 @@ export class Model {
 
   /** While a node is out of the cluster, an administrator may do things to its data. */
   #idle(node: Node): void {
+    if (this.#present.length > 0) node.isFenced = true;
+    if (this.#isLoosePair && this.#random.chance(0.6)) return;
     const draw = this.#random.fraction();
     if (draw > 0.15 || this.#record === null) return this.#boot(node);
     if (draw < 0.02) node.data = null;
@@ -187,7 +253,11 @@ export class Model {
 
   #boot(node: Node): void {
     node.isUp = true;
+    node.isFenced = false;
     node.goal = 0;
+    // The arbitrator gives its vote to one side, which fences the other.
+    for (const each of this.#nodes) if (each.isCutOff && this.#primary === null) this.#crash(each);
+    this.#meet();
     if (node.data === null) return;
     node.data.mark = this.#rules.markAtStart({ node: node.name, ...node.data }, this.#record);
     if (!this.#isResting(node)) this.#startStandby(node.data);
@@ -224,7 +294,10 @@ export class Model {
 
   /** The cluster tries the node, and then the one that the node names. A pair has an arbitrator. */
   #elect(first: Node): void {
-    const present = this.#nodes.filter(({ isUp }) => isUp);
+    // No promotion comes before the fencing of all absent nodes.
+    for (const each of this.#nodes) if (each.isCutOff) this.#crash(each);
+    for (const each of this.#nodes) each.isFenced = !each.isUp;
+    const present = this.#present;
     if (2 * present.length < this.#nodes.length + (this.#nodes.length === 2 ? 0 : 1)) return;
     const late = this.#random.chance(0.15) ? this.#random.pick(present) : null;
     const positions = present.map((node) =>
@@ -234,11 +307,14 @@ export class Model {
       record: this.#record,
       positions,
       instances: this.#nodes.length,
-      isRecordCurrent: true,
+      isRecordCurrent:
+        !this.#isLoosePair || present.length === 2 || present.some((each) => each.hasSeenPrimary),
       endedAt:
         present.find(({ ended }) => ended && ended.timeline === this.#record?.timeline)?.ended
           ?.at ?? null,
-      witnesses: present.filter(({ wasInSync }) => wasInSync).map(({ name }) => name),
+      witnesses: present
+        .filter((each) => (this.#synchronous === "when-possible" ? each.isVouched : each.wasInSync))
+        .map(({ name }) => name),
       isSwitch: false,
       synchronous: this.#synchronous,
     };
@@ -252,27 +328,37 @@ export class Model {
     if (isElected(election)) return this.#promote(node, situation, election, false);
     // A primary that has shut down in order, and is starting, may be waited for.
     if (late?.name !== this.#record?.primary || situation.endedAt === null)
-      this.#ensureNeedToWait(present.filter((each) => each !== late));
+      this.#ensureNeedToWait(
+        present.filter((each) => each !== late),
+        situation,
+      );
     const absent = this.#nodes.find(({ isUp }) => !isUp);
     if (this.#random.chance(absent ? 0.03 : 0.3)) election = verdictOf(node, true);
     if (isElected(election)) this.#promote(node, situation, election, true);
     else if (absent) this.#idle(absent);
   }
 
-  /** The promise of the guide: the last primary is enough, and so are all nodes but one. */
-  #ensureNeedToWait(present: Node[]): void {
+  /**
+   * The promise of the guide: the last primary is enough if it cannot have been replaced. So are all nodes but one, unless the
+   * primary may have gone on alone.
+   */
+  #ensureNeedToWait(present: Node[], { isRecordCurrent }: real.Situation): void {
     const record = this.#record;
     if (record === null) return;
     const sound = present.filter(
       ({ data }) => data !== null && !data.isTouched && data.mark?.role !== "outside",
     );
+    const isLast = isRecordCurrent || record.holders.length === 1;
     ensure(
-      !sound.some(({ name }) => name === record.primary && this.#hasBegun(name)),
+      !isLast || !sound.some(({ name }) => name === record.primary && this.#hasBegun(name)),
       "it waits beside the last primary",
     );
     const lacking = record.holders.filter((holder) => !sound.some(({ name }) => name === holder));
+    const mayBeAlone =
+      this.#synchronous === "when-possible" &&
+      (!isRecordCurrent || !sound.some(({ isVouched }) => isVouched));
     ensure(
-      record.mode === "async" || lacking.length > 1,
+      record.mode === "async" || mayBeAlone || lacking.length > 1,
       "it waits although only one holder is missing",
     );
     this.#count("waits");
@@ -295,7 +381,7 @@ export class Model {
     const isWished = isOrdered || (isOnlyCopy && node.name === this.#record?.primary);
     if (!isWished) {
       ensure(!data.isTouched || data.log.every((id) => id > 0), "a timeline from outside has won");
-      if (this.#synchronous || election.verdict === "proven")
+      if (this.#synchronous !== "never" || election.verdict === "proven")
         ensure(
           this.#acknowledged.every((id) => data.log.includes(id)),
           "an acknowledged commit is lost",
@@ -313,7 +399,11 @@ export class Model {
       "a timeline gets a number that is taken",
     );
     if (own.origin === "outside" && this.#record !== null) this.#adopted = record.timeline;
-    this.#record = real.parsePromotion(real.promotionText(record));
+    for (const { saved } of isWished && this.#isLoosePair ? this.#nodes : [])
+      if (saved.change > node.saved.change)
+        this.#overruled = Math.max(this.#overruled, saved.record!.timeline);
+    // Whoever gives an order has to keep the absent node from coming back alone; see the guide's known limits.
+    this.#save(record, isWished ? this.#nodes : this.#present);
     this.#forsaken.push(...this.#acknowledged.filter((id) => !data.log.includes(id)));
     this.#acknowledged = this.#acknowledged.filter((id) => data.log.includes(id));
     if (resumes) for (const each of this.#nodes) each.ended = null;
@@ -347,10 +437,11 @@ export class Model {
     const lengths = this.#nodes.map((node) =>
       node.isConnected && this.#names.includes(node.name) ? node.data!.log.length : 0,
     );
-    const reached = this.#synchronous ? Math.max(...lengths) : Infinity;
+    const reached =
+      this.#synchronous === "never" || this.#isAlone ? Infinity : Math.max(...lengths);
     while (this.#waiting.length > 0 && this.#waiting[0]! <= reached) {
       this.#acknowledged.push(log[this.#waiting.shift()! - 1]!);
-      this.#count("acknowledged commits");
+      this.#count(this.#isAlone ? "commits without a standby" : "acknowledged commits");
     }
   }
 
@@ -362,16 +453,50 @@ export class Model {
       node: name,
       isInSync: data!.log.length >= length - 1,
     }));
-    const record = this.#rules.widened(this.#record!, standbys, this.#synchronous);
-    this.#record = record;
+    const commitsWait = this.#synchronous !== "never";
+    const isLoose = this.#synchronous === "when-possible";
+    const before = isLoose ? this.#rules.believed(this.#record!, primary.isVouched) : this.#record!;
+    primary.hasSeenPrimary = true;
+    const isNeeded = !isLoose || this.#rules.hasStandby(before, standbys, connected.length > 0);
+    if (!isNeeded && this.#goOnAlone(primary, before)) return;
+    const record = this.#rules.widened(before, standbys, commitsWait);
+    this.#save(record);
     if (this.#random.chance(0.02)) return this.#crash(primary);
     this.#names = this.#rules.acknowledgers(record, standbys);
+    this.#isAlone = false;
     if (this.#random.chance(0.02)) return this.#crash(primary);
     const hasAllCommits = connected.some(({ data }) => data!.log.length === length);
-    if (this.#rules.mayNarrow(record, standbys, this.#synchronous) && hasAllCommits)
-      this.#record = this.#rules.narrowed(record, standbys);
+    if (this.#rules.mayNarrow(record, standbys, commitsWait) && hasAllCommits)
+      this.#save(this.#rules.narrowed(record, standbys));
+    if (isLoose && this.#record!.mode === "sync")
+      for (const node of [primary, ...connected]) node.isVouched = true;
     for (const node of this.#nodes)
       node.wasInSync = standbys.some((each) => each.node === node.name && each.isInSync);
+  }
+
+  /** Returns whether the monitor has ended. */
+  #goOnAlone(primary: Node, record: real.Promotion): boolean {
+    const peers = this.#nodes.map((node) => ({
+      isPresent: this.#present.includes(node),
+      isDown: node.isFenced,
+    }));
+    if (!this.#isAlone && !this.#rules.areAllTold(peers)) return false;
+    const steps = [
+      (): void => {
+        for (const node of this.#present) node.isVouched = false;
+      },
+      (): void => this.#save(this.#rules.alone(record)),
+      (): void => {
+        this.#isAlone = true;
+        this.#acknowledge(primary.data!);
+      },
+    ];
+    for (const step of steps) {
+      step();
+      if (this.#random.chance(0.02)) this.#crash(primary);
+      if (!primary.isUp) break;
+    }
+    return true;
   }
 
   #follow(node: Node, primary: Node): void {
@@ -391,7 +516,8 @@ export class Model {
       isOrdered,
       fork,
       provenFrom: this.#rules.beginOf(record.unproven, logOf(source)),
-      isNeeded: this.#synchronous && !this.#nodes.some(({ isConnected }) => isConnected),
+      isNeeded:
+        this.#synchronous === "always" && !this.#nodes.some(({ isConnected }) => isConnected),
       replayed: own.lsn,
       commits,
     };
@@ -399,7 +525,7 @@ export class Model {
     const following: real.Mark = { node: node.name, role: "follows", timeline: record.timeline };
     if (step === "diverged") {
       ensure(
-        node.data!.isTouched || record.unproven > own.timeline,
+        node.data!.isTouched || record.unproven > own.timeline || own.timeline <= this.#overruled,
         "a node asks although each promotion since was proven",
       );
       if (own.timeline >= record.timeline) node.data!.mark = { ...following, role: "outside" };
@@ -411,7 +537,7 @@ export class Model {
       );
       if (own.origin === "cluster") data.mark = following;
       data.newestHistory = Math.max(data.newestHistory, record.timeline);
-      Object.assign(node, { isConnected: true, goal: source.log.length });
+      Object.assign(node, { isConnected: true, hasSeenPrimary: true, goal: source.log.length });
       this.#stream(node, source, this.#random.pick([0, 1, Infinity]));
     } else {
       const isErased = (id: number): boolean =>

@@ -1,0 +1,120 @@
+/** Asks the engine of this node. */
+import { readFileSync } from "node:fs";
+import { ExitCode } from "../../base/mod.ts";
+import { sanitizeId } from "../../cib/mod.ts";
+import { optionValue, parseConf, sectionsNamed } from "../../corosync-conf/mod.ts";
+import type { CibCall, ClusterInfo, LocalFailure } from "../../node/mod.ts";
+import { type Cluster, Failure, type Parameters } from "../../postgresql/mod.ts";
+import { Element, parseXml, printXml, xpathLiteral } from "../../xml/mod.ts";
+import { callEngine } from "../clients/mod.ts";
+import { Paths, textOrEmpty, underRoot } from "../os/mod.ts";
+
+const RECORD_SET = "muster-postgresql";
+
+function refusal({ message }: LocalFailure): Failure {
+  return new Failure(`cannot reach the cluster: ${message}`);
+}
+
+async function callCib(call: CibCall): Promise<string | null> {
+  const answer = await callEngine("cib", { ...call, client: "postgresql" });
+  if (answer.ok) return answer.value.output;
+  if (answer.error.code === ExitCode.NOSUCH && call.operation !== "modify") return null;
+  throw refusal(answer.error);
+}
+
+/** The elements of this name that the path selects. */
+async function query(xpath: string, name = "nvpair"): Promise<Element[]> {
+  const call: CibCall = { operation: "query", xpath, noChildren: true };
+  const found = parseXml((await callCib(call)) ?? "<xpath-query/>");
+  if (!found.ok) throw new Failure("cannot read the configuration of the cluster");
+  return found.value.name === name ? [found.value] : found.value.elements(name);
+}
+
+function permanentPairs(name: string, node: string | null): Promise<Element[]> {
+  const which = node === null ? "" : `[@uname=${xpathLiteral(node)}]`;
+  const sets = `/cib/configuration/nodes/node${which}/instance_attributes`;
+  return query(`${sets}/nvpair[@name=${xpathLiteral(name)}]`);
+}
+
+async function propertyPair(name: string): Promise<Element | undefined> {
+  const set = `/cib/configuration/crm_config/cluster_property_set[@id='${RECORD_SET}']`;
+  return (await query(`${set}/nvpair[@name=${xpathLiteral(name)}]`))[0];
+}
+
+async function knownNodes(): Promise<ClusterInfo["peers"]> {
+  const info = await callEngine("info", {});
+  if (!info.ok) throw refusal(info.error);
+  return info.value.peers;
+}
+
+export function clusterOf({ node: self }: Parameters): Cluster {
+  return {
+    async attributes(name) {
+      const answer = await callEngine("attributeQuery", { name, allNodes: true });
+      if (!answer.ok && answer.error.code !== ExitCode.NOSUCH) throw refusal(answer.error);
+      const values = answer.ok ? answer.value.values : [];
+      return new Map(values.flatMap(({ node, value }) => (value ? [[node, value] as const] : [])));
+    },
+    async setAttribute(name, node, value, { isPrivate, wait }) {
+      const answer = await callEngine("attributeUpdate", {
+        name,
+        node,
+        value: value || null,
+        private: isPrivate,
+        // The next comparison has to see this value.
+        wait: wait ? "cluster" : "local",
+      });
+      if (!answer.ok) throw refusal(answer.error);
+    },
+    permanent: async (name, node) => (await permanentPairs(name, node))[0]?.get("value") ?? "",
+    async forgetPermanent(name, node) {
+      for (const { id } of await permanentPairs(name, node)) {
+        const input = printXml(new Element("nvpair", { id, name }));
+        await callCib({ operation: "delete", scope: "nodes", input });
+      }
+    },
+    property: async (name) => (await propertyPair(name))?.get("value") ?? "",
+    async saveProperty(name, value) {
+      const old = await propertyPair(name);
+      if (old?.get("value") === value) return;
+      const id = old?.id ?? sanitizeId(`${RECORD_SET}-${name}`);
+      const pair = new Element("nvpair", { id, name, value });
+      const input = printXml(new Element("cluster_property_set", { id: RECORD_SET }, [pair]));
+      await callCib({ operation: "modify", scope: "crm_config", input, allowCreate: true });
+    },
+    members: async () => (await knownNodes()).flatMap(({ name, member }) => (member ? name : [])),
+    async peers() {
+      // The cluster expects a node to be down once it has been fenced or has left in order, and until it joins again.
+      const down = await query("/cib/status/node_state[@expected='down']", "node_state");
+      return (await knownNodes())
+        .filter(({ name }) => name !== self)
+        .map(({ uuid, engine }) => ({
+          isPresent: engine,
+          isDown: down.some(({ id }) => id === uuid),
+        }));
+    },
+    async lacksQuorum() {
+      const info = await callEngine("info", {}, { timeoutMs: 1_000 });
+      return info.ok && !info.value.quorate;
+    },
+    configuredNodes() {
+      const conf = parseConf(textOrEmpty(underRoot(Paths.corosyncConf)));
+      const lists = conf.ok ? sectionsNamed(conf.value, "nodelist") : [];
+      return lists
+        .flatMap((list) => sectionsNamed(list, "node"))
+        .map((node) => ({
+          name: optionValue(node, "name"),
+          addresses: node.options.flatMap(({ name, value }) =>
+            /^ring\d_addr$/.test(name) ? value : [],
+          ),
+        }));
+    },
+    key() {
+      try {
+        return readFileSync(underRoot(Paths.corosyncAuthkey));
+      } catch {
+        return null;
+      }
+    },
+  };
+}

@@ -1,0 +1,127 @@
+/** Reads the parameters of an action from the environment, and joins them with the ports. */
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { type Instance, Notes, type Parameters, type Paths } from "../../postgresql/mod.ts";
+import { callEngine } from "../clients/mod.ts";
+import { entryOf, textOrEmpty } from "../os/mod.ts";
+import { clusterOf } from "./cluster.ts";
+import { filesOf, NOTE_FILES } from "./files.ts";
+import { machineOf, serverOf, sinceBootMs } from "./processes.ts";
+import { programsOf } from "./programs.ts";
+import { localQueries, remoteQueries } from "./queries.ts";
+
+function parameter(name: string): string {
+  return process.env[`OCF_RESKEY_${name}`] ?? "";
+}
+
+/** A started instance keeps its paths, whatever is installed meanwhile, unless they are asked for `anew`. */
+export async function readInstance(anew: boolean): Promise<Instance> {
+  const id = (process.env["OCF_RESOURCE_INSTANCE"] ?? "").replace(/:\d+$/, "");
+  const run = join(process.env["HA_RSCTMP"] ?? "/run/resource-agents", `postgresql-${id}`);
+  const notes = new Notes(NOTE_FILES, run);
+  const port = parameter("pgport") || "5432";
+  const noted = anew ? null : notes.get("paths");
+  const paths = noted ?? findPaths(port);
+  const nodesOf = (what: string): string[] =>
+    parameter(`CRM_meta_notify_${what}_uname`).split(" ").filter(Boolean);
+  const parameters: Parameters = {
+    id,
+    node: parameter("CRM_meta_on_node") || (await ownName()),
+    run,
+    ...paths,
+    aside: `${paths.datadir}.muster`,
+    isFolderNamed: ["datadir", "pgdata"].some(
+      (name) => parameter(name) !== "" && resolve(parameter(name)) === paths.datadir,
+    ),
+    port,
+    socketFolder: parameter("pghost") || "/var/run/postgresql",
+    owner: ownerOf(parameter("system_user") || "postgres", noted && notes),
+    ...synchronyOf(parameter("synchronous")),
+    instances: Number(parameter("CRM_meta_clone_max")) || 1,
+    beganMs: sinceBootMs() - performance.now(),
+    timeoutMs: Number(parameter("CRM_meta_timeout")) || 120_000,
+    notifies: /^(true|yes|on|y|1)$/.test(parameter("CRM_meta_notify")),
+    notification: `${parameter("CRM_meta_notify_type")}-${parameter("CRM_meta_notify_operation")}`,
+    notified: {
+      start: nodesOf("start"),
+      stop: nodesOf("stop"),
+      promote: nodesOf("promote"),
+      demote: nodesOf("demote"),
+      active: nodesOf("active"),
+    },
+  };
+  return {
+    ...parameters,
+    notes,
+    machine: machineOf(parameters),
+    files: filesOf(parameters),
+    programs: programsOf(parameters),
+    server: serverOf(parameters),
+    local: localQueries(parameters),
+    remote: remoteQueries(parameters),
+    cluster: clusterOf(parameters),
+  };
+}
+
+/** Earlier releases take `when-possible` for true, which loses no commit either. */
+function synchronyOf(value: string): Pick<Parameters, "synchronous" | "unknownSynchrony"> {
+  if (value === "when-possible") return { synchronous: value };
+  if (/^(false|no|off|n|0)$/.test(value)) return { synchronous: "never" };
+  const isKnown = /^(true|yes|on|y|1|)$/i.test(value);
+  return { synchronous: "always", ...(!isKnown && { unknownSynchrony: value }) };
+}
+
+async function ownName(): Promise<string> {
+  const info = await callEngine("info", {});
+  return info.ok ? info.value.nodeName : "";
+}
+
+/** A started instance keeps the answer, so that a directory server that hangs makes no stop fail. */
+function ownerOf(name: string, started: Notes | null): Parameters["owner"] {
+  const known = started?.get("owner") ?? "";
+  const line = known.startsWith(`${name}:`) ? known : entryOf("passwd", name);
+  try {
+    started?.set("owner", line);
+  } catch {
+    // The folder is full, or a stop has just removed it.
+  }
+  const entry = line.split(":");
+  return { name, uid: Number(entry[2]), gid: Number(entry[3]), home: entry[5] ?? "/" };
+}
+
+/** Of several versions, Debian gives the port to the one in use. Otherwise the oldest counts, so that installing a newer one changes nothing. */
+function findPaths(port: string): Paths {
+  let [bindir, pgdata] = [parameter("bindir"), parameter("pgdata")];
+  const all = Array.from({ length: 28 }, (_, at) => `${13 + at}`);
+  const hasPort = (major: string): boolean =>
+    [
+      ...textOrEmpty(`/etc/postgresql/${major}/main/postgresql.conf`).matchAll(/^port *= *(\d+)/gm),
+    ].some(([, found]) => found === port);
+  const majors = parameter("version") ? [parameter("version")] : [...all.filter(hasPort), ...all];
+  for (const major of majors) {
+    if (
+      existsSync(`/etc/postgresql/${major}/main`) ||
+      bindir === `/usr/lib/postgresql/${major}/bin`
+    ) {
+      bindir ||= `/usr/lib/postgresql/${major}/bin`;
+      pgdata ||= `/etc/postgresql/${major}/main`;
+    } else if (existsSync(`/usr/pgsql-${major}/bin/postgres`)) {
+      bindir ||= `/usr/pgsql-${major}/bin`;
+      pgdata ||= `/var/lib/pgsql/${major}/data`;
+    }
+  }
+  pgdata ||= "/var/lib/pgsql/data";
+  const named = /^ *data_directory *= *'([^']*)'/m.exec(
+    textOrEmpty(join(pgdata, "postgresql.conf")),
+  );
+  const datadir = withoutLinks(parameter("datadir") || named?.[1] || pgdata);
+  return { bindir: bindir || "/usr/bin", pgdata, datadir };
+}
+
+/** The end of the path need not exist. */
+function withoutLinks(path: string): string {
+  const whole = resolve(path);
+  return existsSync(whole)
+    ? realpathSync(whole)
+    : join(withoutLinks(dirname(whole)), basename(whole));
+}

@@ -1,0 +1,107 @@
+/** Reads how far this node's log goes, and what the others say of theirs. */
+import type { Situation } from "../election.ts";
+import { originOf } from "../origin.ts";
+import { type Position, parsePosition, withoutData } from "../position.ts";
+import type { Promotion } from "../record.ts";
+import { published } from "./attributes.ts";
+import { hasData, newestHistory, readMark, rewindMark } from "./data.ts";
+import type { Instance } from "./instance.ts";
+import { type Identity, QueryFailure, type Replay } from "./ports.ts";
+import { restingPosition } from "./server.ts";
+
+export interface Progress {
+  position: Position;
+  /** Null unless the server is a standby that has read all of its own log. */
+  replay: (Replay & { requested: number }) | null;
+  /** resting: see `restingPosition`. silent: it runs, and does not answer. */
+  server?: "primary" | "resting" | "silent";
+  /** Why a server that works turns the question down. */
+  refusal?: string;
+}
+
+export async function readProgress(db: Instance, record: Promotion | null): Promise<Progress> {
+  const only = (kind: Position["kind"]): Progress => ({
+    position: withoutData(db.node, kind, newestHistory(db)),
+    replay: null,
+  });
+  if (!hasData(db)) return only("empty");
+  const state = db.server.state();
+  if (state === "absent") {
+    const control = rewindMark(db) === "" ? await db.programs.control().catch(() => null) : null;
+    const position = control && (await restingPosition(db, control, record));
+    return position ? { position, replay: null, server: "resting" } : only("broken");
+  }
+  const silent: Progress = { ...only("starting"), server: "silent" };
+  if (state === "stopped") return silent;
+  let answer = await ask(db);
+  if (answer instanceof QueryFailure && answer.kind !== "silent") {
+    if ((await db.local.readiness()) !== "ready") return only("starting");
+    // It may just have opened.
+    answer = await ask(db);
+  }
+  if (answer instanceof QueryFailure)
+    return answer.kind === "silent" ? silent : { ...only("broken"), refusal: answer.message };
+  const { system, timeline, lsn, isUsed, replay } = answer;
+  if (replay === null) return { ...only("starting"), server: "primary" };
+  if (replay.requested === null) return only("starting");
+  const origin = originOf(readMark(db), timeline, record);
+  return {
+    position: { ...only(isUsed ? "used" : "unused").position, system, timeline, lsn, origin },
+    replay: { ...replay, requested: replay.requested },
+  };
+}
+
+function ask(db: Instance): Promise<Identity | QueryFailure> {
+  return db.local.identity().catch(asAnswer);
+}
+
+/** For a caller that tells the kinds of failure apart. */
+export function asAnswer(error: unknown): QueryFailure {
+  if (error instanceof QueryFailure) return error;
+  throw error;
+}
+
+/** Those that were read after the last promotion. A `position` may be outdated, while a `vote` was read for the coming promotion. */
+export async function positionsOf(
+  db: Instance,
+  attribute: "position" | "vote",
+  record: Promotion | null,
+): Promise<Position[]> {
+  return [...(await published(db, attribute))]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([node, text]) => parsePosition(node, text, record?.timeline ?? 0) ?? []);
+}
+
+export async function readSituation(
+  db: Instance,
+  record: Promotion | null,
+  positions: Position[],
+): Promise<Situation> {
+  const [seen, ended, witnesses, present] = await Promise.all([
+    published(db, "has-seen-primary"),
+    published(db, "ended"),
+    readWitnesses(db),
+    db.cluster.members(),
+  ]);
+  const ends = [...ended.values()].flatMap((text) => {
+    const [timeline, lsn] = text.split(" ").map(Number);
+    return timeline === record?.timeline ? (lsn ?? []) : [];
+  });
+  const nodeCount = db.cluster.configuredNodes().length || Infinity;
+  return {
+    record,
+    positions,
+    instances: db.instances,
+    isRecordCurrent: seen.size > 0 || 2 * present.length > nodeCount,
+    endedAt: ends.length === 0 ? null : Math.max(...ends),
+    witnesses,
+    isSwitch: false,
+    synchronous: db.synchronous,
+  };
+}
+
+async function readWitnesses(db: Instance): Promise<string[]> {
+  if (db.synchronous === "when-possible") return [...(await published(db, "vouched")).keys()];
+  const lags = [...(await published(db, "lag"))];
+  return lags.flatMap(([node, lag]) => (lag.startsWith("in-sync") ? node : []));
+}
