@@ -1,6 +1,7 @@
 /**
  * The later life of the database of the guide, with a fence device. See checks.ts for its use.
- * The check `upgrade` runs only with EARLIER_DEB, the package of 0.5.0.
+ * The check `upgrade` runs only with EARLIER_DEB, the package of 0.5.0 or later, and `major-upgrade` only with
+ * NEXT_POSTGRESQL, a folder with `bin`, `lib` and `share` of PostgreSQL 18, which Debian 13 does not have.
  */
 import { readFileSync } from "node:fs";
 import { ensure, runChecks } from "./checks.ts";
@@ -15,6 +16,7 @@ import { addressOf, Client, primaryOf, sql, streams } from "./database/client.ts
 import { crashAhead, powerOff, powerOn, slowDown, speedUp, writeLog } from "./database/faults.ts";
 import {
   commandsOf,
+  copiesOn,
   createDatabase,
   databaseRoot,
   inSync,
@@ -23,39 +25,14 @@ import {
   setUpByGuide,
   statusOn,
 } from "./database/guide.ts";
+import { DATA, ensureNoLoss, init, LIMIT_S, shown, told } from "./database/life.ts";
+import { majorUpgrade, upkeep } from "./database/upkeep.ts";
 import { install, lab, labAsync, must, on, until } from "./machines.ts";
 import { VIP } from "./services.ts";
 
-const LIMIT_S = 240;
 /** A switch that has begun is completed, even if its cause has ended. */
 const SWITCH_S = 10;
 const READERS = "10.77.0.101";
-const DATA = "/var/lib/postgresql/17/main";
-
-function shown(node: string, line: string): string {
-  const printed = must(node, `${line} 2>&1`);
-  console.log(`${node}# ${line}\n${printed}`);
-  return printed;
-}
-
-function init(nodes: string[]): void {
-  lab("reboots", "off");
-  must("node1", `echo lab | muster init ${nodes.join(" ")} --fence fence_lab`);
-  must("node1", "pcs property set load-threshold=0%");
-}
-
-async function told(node: string, words: RegExp): Promise<string> {
-  const says = (): boolean => words.test(on(node, "muster status").out);
-  await until(`the status says ${words}`, says, LIMIT_S, 1000);
-  return shown(node, "muster status | sed '/^\\* The nodes are connected/,$d'");
-}
-
-async function ensureNoLoss(client: Client, nodes: string[]): Promise<void> {
-  await inSync(nodes, LIMIT_S);
-  await client.writes(LIMIT_S);
-  const writes = client.acknowledged();
-  ensure(client.lacking(primaryOf(nodes)!, writes) === 0, "acknowledged writes are lost");
-}
 
 /** As the guide did up to 0.4.0. */
 async function setUpWithPaf(): Promise<void> {
@@ -204,20 +181,20 @@ async function restores(): Promise<void> {
 
 async function catchUpFromArchive(primary: string, away: string): Promise<void> {
   await inSync(NODES, LIMIT_S);
-  const copies = (): string => on(away, `ls -d ${DATA}.muster/data-*`).out;
-  const before = copies();
+  const before = copiesOn(away);
   must(primary, `pcs node standby ${away} --wait`);
   sql(primary, "alter system set wal_keep_size = 0");
+  sql(primary, "alter system set max_slot_wal_keep_size = 0");
   sql(primary, "select pg_reload_conf()");
   for (let round = 0; round < 3; round++) {
     must(primary, "runuser -u postgres -- pgbackrest --stanza=main check");
     sql(primary, "checkpoint");
   }
-  sql(primary, "alter system reset wal_keep_size");
+  sql(primary, "alter system reset all");
   must(primary, `pcs node unstandby ${away}`);
   await inSync(NODES, LIMIT_S);
   must(away, "grep -q 'restored log file' /var/log/postgresql/postgresql-17-main.log");
-  ensure(copies() === before, "the standby was copied although the archive had its log");
+  ensure(copiesOn(away) === before, "the standby was copied although the archive had its log");
 }
 
 /** Each agent takes over from a crashed primary of the other. The package replaces the agent of a running server. */
@@ -227,15 +204,14 @@ async function upgrade(): Promise<void> {
     must(node, "dpkg -i --force-confold --force-unsafe-io /root/muster.deb");
   };
   for (const node of NODES) installOn(node, process.env["EARLIER_DEB"]!);
-  installPaf();
+  const needsPaf = process.env["EARLIER_DEB"]!.includes("muster_0.5.");
+  if (needsPaf) installPaf();
   init(NODES);
   for (const node of NODES) createDatabase(node);
   setUpByGuide(NODES);
   await inSync(NODES, LIMIT_S);
   const client = await Client.start(primaryOf(NODES)!, [VIP]);
-  const copies = (): string =>
-    NODES.map((node) => on(node, `ls -d ${DATA}.muster/data-*`).out).join();
-  const [before, first] = [copies(), primaryOf(NODES)!];
+  const [before, first] = [copiesOn(...NODES), primaryOf(NODES)!];
   const [upgraded, old] = NODES.filter((node) => node !== first) as [string, string];
   installOn(upgraded, process.env["LAB_DEB"]!);
   for (const [primary, next] of [
@@ -260,7 +236,8 @@ async function upgrade(): Promise<void> {
     await ensureNoLoss(client, NODES);
   }
   for (const node of [first, old]) installOn(node, process.env["LAB_DEB"]!);
-  for (const node of NODES) must(node, "rm /usr/lib/ocf/resource.d/heartbeat/pgsqlms");
+  for (const node of needsPaf ? NODES : [])
+    must(node, "rm /usr/lib/ocf/resource.d/heartbeat/pgsqlms");
   const rolled = await labAsync(
     "exec",
     first,
@@ -268,7 +245,9 @@ async function upgrade(): Promise<void> {
   );
   ensure(rolled.ok, rolled.out);
   await ensureNoLoss(client, NODES);
-  ensure(copies() === before, "a node was copied anew");
+  ensure(copiesOn(...NODES) === before, "a node was copied anew");
+  const slots = "select count(*) from pg_replication_slots where active";
+  ensure(sql(primaryOf(NODES)!, slots).out === "2\n", "a standby streams without a slot");
   client.stop();
   console.log(`none of ${client.acknowledged().length} acknowledged writes is lost`);
 }
@@ -366,7 +345,7 @@ async function networks(): Promise<string> {
   return `none of ${client.acknowledged().length} acknowledged writes is lost`;
 }
 
-/** With the paths of the PostgreSQL project's packages for Red Hat, which create no database. */
+/** An asynchronous pair, with the paths of the PostgreSQL project's packages for Red Hat, which create no database. */
 async function pair(): Promise<void> {
   const nodes = NODES.slice(0, 2);
   init(nodes);
@@ -376,6 +355,9 @@ async function pair(): Promise<void> {
       "ln -s /usr/lib/postgresql/17 /usr/pgsql-17; install -d -o postgres /var/lib/pgsql/17",
     );
   setUpByGuide(nodes);
+  await inSync(nodes, LIMIT_S);
+  must("node1", "pcs resource update postgres synchronous=false --wait");
+  must("node1", "pcs resource move postgres-clone node1 --promoted || true");
   await inSync(nodes, LIMIT_S);
   for (const node of nodes) {
     must(node, "echo 'host postgres app samenet trust' >>/var/lib/pgsql/17/data/pg_hba.conf");
@@ -412,6 +394,10 @@ await runChecks({ nodes: 4, bare: true, root: databaseRoot }, [
   { name: "restores", run: restores, spoils: true },
   { name: "networks", run: networks, spoils: true },
   { name: "pair", run: pair, spoils: true },
+  { name: "upkeep", run: upkeep, spoils: true },
   { name: "change-over", run: changeOver, spoils: true },
   ...(process.env["EARLIER_DEB"] ? [{ name: "upgrade", run: upgrade, spoils: true }] : []),
+  ...(process.env["NEXT_POSTGRESQL"]
+    ? [{ name: "major-upgrade", run: majorUpgrade, spoils: true }]
+    : []),
 ]);

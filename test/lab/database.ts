@@ -1,19 +1,21 @@
 /**
  * database.md on machines, and then Debian's Patroni on three others, each while a client writes numbered rows: five
- * planned switches, and crashes of the primary, which then boots again. See checks.ts for its use.
+ * planned switches, and crashes of the primary, which then boots again. Then a pair of each loses its standby.
+ * See checks.ts for its use.
  */
 import { loadavg } from "node:os";
 import { ensure, runChecks } from "./checks.ts";
 import { Client, type Database, primaryOf, streams } from "./database/client.ts";
-import { crashAhead } from "./database/faults.ts";
+import { crashAhead, powerOff, slowDown, speedUp } from "./database/faults.ts";
 import {
-  BY_THE_GUIDE,
+  byTheGuide,
   createDatabase,
   databaseRoot,
   NODES,
+  PAIR,
   setUpByGuide,
 } from "./database/guide.ts";
-import { PATRONI, setUpPatroni } from "./database/patroni.ts";
+import { MACHINES, setUpPatroni } from "./database/patroni.ts";
 import { lab, must, until } from "./machines.ts";
 import { ensureNoDataStayBehind } from "./own-application/finding.ts";
 import { addHardware, removeHardware } from "./sbd/hardware.ts";
@@ -64,46 +66,99 @@ async function crash(database: Database, client: Client, what: string): Promise<
   note(database, what, client.outageS(fromS));
   const bootS = Date.now() / 1000;
   lab("boot", primary);
-  await until("all replicate", () => streams(database.nodes, 2), 180, 500);
+  await until("all replicate", () => streams(database.nodes, standbys.length), 180, 200);
   note(database, `return after the ${what}`, Date.now() / 1000 - bootS);
   await whole(database);
   ensureNoLoss(database, client);
 }
 
-async function guide(): Promise<void> {
-  for (const node of PATRONI.nodes) lab("stop", node);
+/** It counts the longest of three pauses, since each manager looks only every few seconds. */
+async function loseStandby(
+  database: Database,
+  client: Client,
+  what: string,
+  lose: (node: string) => unknown,
+  bringBack: (node: string) => unknown,
+): Promise<void> {
+  const standby = database.nodes.find((node) => node !== primaryOf(database.nodes))!;
+  const pauses: number[] = [];
+  while (pauses.length < 3) {
+    const fromS = Date.now() / 1000;
+    await lose(standby);
+    await client.writes(180);
+    pauses.push(client.outageS(fromS));
+    bringBack(standby);
+    await whole(database);
+  }
+  const all = ` (${pauses.map((each) => each.toFixed(1)).join(", ")})`;
+  note(database, what, Math.max(...pauses), all);
+  ensureNoLoss(database, client);
+}
+
+const boot = (node: string): unknown => lab("boot", node);
+
+async function pairFaults(database: Database, client: Client): Promise<void> {
+  await loseStandby(database, client, "standby loses power", powerOff, boot);
+  const block = (node: string): void => slowDown(node, 0);
+  await loseStandby(database, client, "standby loses the primary's port", block, speedUp);
+}
+
+async function setUpMuster(nodes: string[]): Promise<[Database, Client]> {
+  for (const node of MACHINES) lab("stop", node);
   await addHardware(NODES);
-  await initProven(NODES.join(" "));
+  await initProven(`${nodes.join(" ")}${nodes === PAIR ? " --arbitrator node3" : ""}`);
   must("node1", "pcs property set load-threshold=0%");
-  for (const node of NODES) createDatabase(node);
-  setUpByGuide(NODES);
-  const client = await connect(BY_THE_GUIDE);
-  await switches(BY_THE_GUIDE, client);
+  for (const node of nodes) createDatabase(node);
+  setUpByGuide(nodes);
+  const database = byTheGuide(nodes);
+  return [database, await connect(database)];
+}
+
+function addFenceDevice(nodes: string[]): void {
+  must("node1", `pcs stonith create fence fence_lab pcmk_host_list=${nodes} --wait`);
+}
+
+async function guide(): Promise<void> {
+  const [database, client] = await setUpMuster(NODES);
+  await switches(database, client);
   must("node2", "! crm_mon -1 | grep Failed");
   ensureNoDataStayBehind();
-  await crash(BY_THE_GUIDE, client, "crash");
-  must("node1", `pcs stonith create fence fence_lab pcmk_host_list=${NODES} --wait`);
-  await crash(BY_THE_GUIDE, client, "crash with a fence device");
+  await crash(database, client, "crash");
+  addFenceDevice(NODES);
+  await crash(database, client, "crash with a fence device");
   client.stop();
 }
 
-async function patroni(): Promise<void> {
+async function pair(): Promise<void> {
+  const [database, client] = await setUpMuster(PAIR);
+  await pairFaults(database, client);
+  addFenceDevice(PAIR);
+  await loseStandby(database, client, "standby loses power, with a fence device", powerOff, boot);
+  client.stop();
+}
+
+async function patroni(size: 2 | 3): Promise<void> {
   for (const node of NODES) lab("kill", node);
-  for (const node of PATRONI.nodes) {
+  for (const node of MACHINES) {
     lab("boot", node);
     must(node, "systemctl disable --now pcsd");
   }
-  await setUpPatroni();
-  const client = await connect(PATRONI);
-  await switches(PATRONI, client);
-  await crash(PATRONI, client, "crash");
+  const database = await setUpPatroni(size);
+  const client = await connect(database);
+  if (size === 2) await pairFaults(database, client);
+  else {
+    await switches(database, client);
+    await crash(database, client, "crash");
+  }
   client.stop();
 }
 
 const prepare = (): unknown => lab("reboots", "off");
 await runChecks({ nodes: 6, bare: true, root: databaseRoot, prepare }, [
   { name: "database", run: guide },
-  { name: "patroni", run: patroni },
+  { name: "patroni", run: () => patroni(3), spoils: true },
+  { name: "pair", run: pair },
+  { name: "patroni-pair", run: () => patroni(2) },
 ]);
 removeHardware();
 
@@ -112,6 +167,9 @@ for (const [what, beside = what] of [
   ["crash"],
   ["crash with a fence device", "crash"],
   ["return after the crash"],
+  ["standby loses power"],
+  ["standby loses power, with a fence device", "standby loses power"],
+  ["standby loses the primary's port"],
 ]) {
   const [ours, theirs] = [figures.get(`muster ${what}`), figures.get(`Patroni ${beside}`)];
   if (ours && theirs)

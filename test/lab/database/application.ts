@@ -20,9 +20,9 @@ function subscriber(statement: string): string {
 }
 
 /** Before the servers start in the cluster. */
-export function configureArchive(): void {
+export function configureArchive(nodes = NODES): void {
   must("node1", "install -d -o postgres /lab/backups");
-  for (const node of NODES) {
+  for (const node of nodes) {
     must(node, "echo 'wal_level = logical' >/etc/postgresql/17/main/conf.d/logical.conf");
     for (const command of commandsOf("Back it up"))
       if (command.startsWith("printf")) must(node, command);
@@ -35,7 +35,7 @@ export function backUp(): void {
     if (command.startsWith("runuser")) must(primary, command);
 }
 
-export async function startApplication(): Promise<void> {
+export async function startApplication(nodes = NODES): Promise<void> {
   const primary = primaryOf(NODES)!;
   const prepared = sql(
     primary,
@@ -81,7 +81,7 @@ pool_mode = transaction\nignore_startup_parameters = options\nserver_login_retry
   // Until the next monitors, the status does not know of the new slot, and calls the standbys in sync without it.
   const copies = "select count(*) from pg_replication_slots where synced and not temporary";
   const haveCopies = (): boolean =>
-    NODES.every((node) => node === primary || sql(node, copies).out === "1\n");
+    nodes.every((node) => node === primary || sql(node, copies).out === "1\n");
   await until("the standbys have copied the slot", haveCopies, 180, 1000);
 }
 

@@ -102,7 +102,7 @@ export class Client {
   }
 }
 
-/** PostgreSQL on three nodes. */
+/** PostgreSQL on two or three nodes. */
 export interface Database {
   name: string;
   nodes: string[];
@@ -110,6 +110,6 @@ export interface Database {
   addresses: string[];
   /** Hands the primary's role to a standby. */
   switchOver(): void;
-  /** Both standbys stream, and their manager has seen that. */
+  /** All standbys stream, and their manager has seen that. */
   isWhole(): boolean;
 }

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { ensure } from "../checks.ts";
 import { LAB, lab, must, on, peek, until } from "../machines.ts";
 import { type Client, LAB_STATE, primaryOf, sql } from "./client.ts";
-import { NODES } from "./guide.ts";
+import { copiesOn, NODES } from "./guide.ts";
 
 export interface Scene {
   client: Client;
   primary: string;
   /** In a random order. */
-  standbys: [string, string];
+  standbys: [string, ...string[]];
   /** From 0 to 1. */
   random(): number;
 }
@@ -20,8 +20,8 @@ export const LIMIT_S = 300;
 const DISK_SIZE = "4g";
 
 const diskOf = (node: string): string => join(LAB_STATE, node, "root/var/lib/postgresql");
-const isOn = (node: string): boolean => peek(node, "comm") !== null;
-const pause = ({ random }: Scene, mostS: number): Promise<void> =>
+export const isOn = (node: string): boolean => peek(node, "comm") !== null;
+export const pause = ({ random }: Scene, mostS: number): Promise<void> =>
   Bun.sleep(random() * mostS * 1000);
 
 function host(...words: string[]): void {
@@ -69,7 +69,7 @@ export function writeLog(primary: string, megabytes: number): void {
   );
 }
 
-async function promoted({ standbys }: Scene): Promise<string> {
+export async function promoted({ standbys }: Scene): Promise<string> {
   const signal = (node: string): string => join(diskOf(node), "17/main/standby.signal");
   const find = (): string | undefined => standbys.find((node) => !existsSync(signal(node)));
   await until("a promotion", () => find() !== undefined, LIMIT_S, 100);
@@ -100,12 +100,16 @@ export async function crashAhead({
   return crashedS;
 }
 
+/** So that so many mebibytes are free. Without a number, the disk gets its first size. */
+export function resizeDisk(node: string, freeMebibytes?: number): void {
+  const [used] = `${Bun.spawnSync(["du", "-sk", diskOf(node)]).stdout}`.split("\t");
+  const size = freeMebibytes === undefined ? DISK_SIZE : `${Number(used) + freeMebibytes * 1024}k`;
+  host("mount", "-o", `remount,size=${size}`, diskOf(node));
+}
+
 async function fillDisk(scene: Scene, node: string): Promise<void> {
   const filler = join(diskOf(node), "filler");
-  const used = Bun.spawnSync(["du", "-sk", diskOf(node)])
-    .stdout.toString()
-    .split("\t")[0];
-  host("mount", "-o", `remount,size=${Number(used) + 65536}k`, diskOf(node));
+  resizeDisk(node, 64);
   Bun.spawnSync(["dd", "if=/dev/zero", `of=${filler}`, "bs=1M"]);
   const postmaster = (): string => on(node, "pgrep -ox postgres").out;
   const before = postmaster();
@@ -117,7 +121,7 @@ async function fillDisk(scene: Scene, node: string): Promise<void> {
   await scene.client.writes(LIMIT_S);
   await pause(scene, 15);
   rmSync(filler);
-  host("mount", "-o", `remount,size=${DISK_SIZE}`, diskOf(node));
+  resizeDisk(node);
 }
 
 /** The database has to return with the first two. */
@@ -131,8 +135,70 @@ async function bootInOrder(scene: Scene, first: string): Promise<string> {
   return `booted ${first}, ${second}, ${third}`;
 }
 
+const MAIN_PROCESS = "$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid)";
+
+/** Stops the server's main process, or all of them, by a signal. The cluster has to end it. */
+export async function hang(node: string, isWhole: boolean): Promise<string> {
+  const pid = must(node, `echo ${MAIN_PROCESS}`).trim();
+  must(node, `kill -STOP ${pid} ${isWhole ? `$(pgrep -P ${pid})` : ""}`);
+  const seconds = await until("its end", () => !on(node, `kill -0 ${pid}`).ok, LIMIT_S, 500);
+  return `${isWhole ? "all processes" : "the main process"}, ended after ${seconds.toFixed(0)} s`;
+}
+
+/** The primary then has no more than its slots keep of the earlier log. */
+function writeOn(primary: string): void {
+  for (let round = 0; round < 2; round++) {
+    writeLog(primary, 70);
+    sql(primary, "checkpoint");
+  }
+}
+
 /** What is still off afterwards is powered on. A text says what happened. */
-export const FAULTS: Record<string, (scene: Scene) => Promise<string | undefined>> = {
+export type Faults = Record<string, (scene: Scene) => Promise<string | undefined>>;
+
+/** Those that any cluster has to bear. */
+export const COMMON_FAULTS: Faults = {
+  async "server-is-killed"(scene) {
+    const node = scene.random() < 0.7 ? scene.primary : scene.standbys[0];
+    must(node, `kill -9 ${MAIN_PROCESS}`);
+    await Bun.sleep(2000);
+    return `on ${node}`;
+  },
+  "primary-hangs": ({ primary, random }) => hang(primary, random() < 0.5),
+  async "primary-reboots"({ primary }) {
+    await shutDown(primary);
+  },
+  async "bulk-load"({ primary, standbys, client }) {
+    const before = copiesOn(...standbys);
+    for (const node of standbys) slowDown(node, 3000);
+    writeOn(primary);
+    await Bun.sleep(10_000);
+    for (const node of standbys) speedUp(node);
+    await client.writes(LIMIT_S);
+    const fromArchive = "grep -c 'restored log file' /var/log/postgresql/postgresql-17-main.log";
+    ensure(copiesOn(...standbys) === before, "a standby has lost its log, and was copied");
+    return `files from the archive so far: ${standbys.map((node) => on(node, fromArchive).out.trim())}`;
+  },
+  async "primary-returns-late"({ primary, standbys, client, random }) {
+    await powerOff(primary);
+    await client.writes(LIMIT_S);
+    const [next, losesSlot] = [primaryOf(standbys)!, random() < 0.6];
+    // As after an hour.
+    if (losesSlot) sql(next, `select pg_drop_replication_slot('muster_standby_${primary}')`);
+    writeOn(next);
+    return losesSlot ? "its slot has ended" : "its slot has kept the log";
+  },
+};
+
+export async function shutDown(node: string): Promise<void> {
+  on(node, "systemctl --no-block poweroff");
+  await until("it is off", () => !isOn(node), LIMIT_S);
+  await powerOff(node);
+}
+
+/** Those of three nodes. */
+export const FAULTS: Faults = {
+  ...COMMON_FAULTS,
   async "primary-crashes"(scene) {
     await crashAhead(scene);
     if (scene.random() < 0.5) await scene.client.writes(LIMIT_S);
@@ -199,12 +265,6 @@ export const FAULTS: Record<string, (scene: Scene) => Promise<string | undefined
     await powerOff(...scene.standbys);
     return bootInOrder(scene, scene.primary);
   },
-  async "server-is-killed"(scene) {
-    const node = scene.random() < 0.7 ? scene.primary : scene.standbys[0];
-    must(node, "kill -9 $(head -n 1 /var/lib/postgresql/17/main/postmaster.pid)");
-    await Bun.sleep(2000);
-    return `on ${node}`;
-  },
   async "primary-is-cut-off"(scene) {
     lab("cut", scene.primary);
     await promoted(scene);
@@ -213,10 +273,5 @@ export const FAULTS: Record<string, (scene: Scene) => Promise<string | undefined
   async "primary-loses-its-data"(scene) {
     await powerOff(scene.primary);
     rmSync(join(diskOf(scene.primary), "17/main"), { recursive: true });
-  },
-  async "primary-reboots"({ primary }) {
-    on(primary, "systemctl --no-block poweroff");
-    await until("it is off", () => !isOn(primary), LIMIT_S);
-    await powerOff(primary);
   },
 };

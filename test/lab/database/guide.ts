@@ -9,6 +9,8 @@ import { VIP } from "../services.ts";
 import { type Database, LAB_STATE, primaryOf, streams } from "./client.ts";
 
 export const NODES = ["node1", "node2", "node3"];
+/** With node3 as its arbitrator. */
+export const PAIR = NODES.slice(0, 2);
 const STEPS = stepsOf(
   readFileSync(`${import.meta.dir}/../../../packaging/docs/database.md`, "utf8"),
 );
@@ -35,6 +37,18 @@ export function createDatabase(node: string, port = 5432): void {
     `pg_createcluster --start --port ${port} 17 main -- --no-sync &&
     echo 'host postgres app samenet trust' >>/etc/postgresql/17/main/pg_hba.conf`,
   );
+}
+
+/** Adds lines to the administrator's settings. */
+export function configure(nodes: readonly string[], ...lines: string[]): void {
+  const words = lines.map((line) => `"${line}"`).join(" ");
+  for (const node of nodes)
+    must(node, `printf '%s\\n' ${words} >>/etc/postgresql/17/main/conf.d/site.conf`);
+}
+
+/** The folders into which copies have set old data aside. */
+export function copiesOn(...nodes: string[]): string {
+  return nodes.map((node) => on(node, "ls -d /var/lib/postgresql/*/main.muster/data-*").out).join();
 }
 
 /** Those under a heading of the guide, for the lab. */
@@ -79,13 +93,15 @@ function areInSync(nodes: readonly string[]): boolean {
   return replicas?.filter(({ state }) => state === "in-sync").length === nodes.length - 1;
 }
 
-export const BY_THE_GUIDE: Database = {
-  name: "muster",
-  nodes: NODES,
-  addresses: [VIP],
-  switchOver() {
-    const next = NODES[(NODES.indexOf(primaryOf(NODES)!) + 1) % NODES.length];
-    must("node3", `pcs resource move postgres-clone ${next} --promoted`);
-  },
-  isWhole: () => areInSync(NODES),
-};
+export function byTheGuide(nodes: string[]): Database {
+  return {
+    name: "muster",
+    nodes,
+    addresses: [VIP],
+    switchOver() {
+      const next = nodes[(nodes.indexOf(primaryOf(nodes)!) + 1) % nodes.length];
+      must(nodes.at(-1)!, `pcs resource move postgres-clone ${next} --promoted`);
+    },
+    isWhole: () => areInSync(nodes),
+  };
+}
