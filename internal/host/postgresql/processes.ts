@@ -1,7 +1,7 @@
 /** The processes of the server, and the agent's own. */
 import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, openSync, statSync } from "node:fs";
-import { uptime } from "node:os";
+import { release, uptime } from "node:os";
 import { join } from "node:path";
 import { shell } from "../../base/mod.ts";
 import {
@@ -61,6 +61,10 @@ export function machineOf({ run }: Parameters): Machine {
     salt: () => randomBytes(16),
     hasProgram: (name) => Bun.which(name) !== null,
     isWorker,
+    canSyncWholeDisk() {
+      const [major = 0, minor = 0] = release().split(".", 2).map(Number);
+      return major > 5 || (major === 5 && minor >= 8);
+    },
     pid: () => process.pid,
     async startWorker() {
       const log = openSync(join(run, "rejoin.log"), "w");

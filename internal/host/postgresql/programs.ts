@@ -47,8 +47,9 @@ export function programsOf(db: Parameters): Programs {
       );
       return copy(db, ["-d", connection, "-D", folder, ...places], onProgress);
     },
-    async rewind(connection) {
+    async rewind(connection, syncsWholeDisk) {
       const options = ["-D", db.datadir, "--source-server", connection, "--no-ensure-shutdown"];
+      if (syncsWholeDisk) options.push("--sync-method=syncfs");
       await must(db, [program(db, "pg_rewind"), ...options], { limitMs: null });
     },
   };

@@ -265,10 +265,10 @@ export class Follower {
   async #rewind(turn: Turn): Promise<Pause> {
     const db = this.#db;
     const { record, primary, own, fork } = turn;
-    await slotToUse(db, record.primary);
     const [answer, isGone] = await Promise.all([
       db.remote.checkpointTimeline(primary.connection).catch(asAnswer),
       db.notes.get("restore-command") === "" && isLogGone(db, primary, fork),
+      slotToUse(db, record.primary),
     ]);
     // A rewound server replays the primary's log from the fork on.
     if (isGone) return this.#copy(turn, "kept");

@@ -26,6 +26,8 @@ export interface Machine {
   log(line: string): void;
   salt(): Uint8Array;
   hasProgram(name: string): boolean;
+  /** The kernel reports the errors of syncfs, which can then replace an fsync of every file. */
+  canSyncWholeDisk(): boolean;
   /** Of this process. */
   pid(): number;
   /** The process that rejoins in the background. Returns its number. */
@@ -123,7 +125,7 @@ export interface Programs {
     tablespaces: Map<string, string>,
     onProgress: (percent: number) => Promise<void>,
   ): Promise<void>;
-  rewind(connection: string): Promise<void>;
+  rewind(connection: string, syncsWholeDisk: boolean): Promise<void>;
 }
 
 /** What the processes of a standby show, even before it opens. */

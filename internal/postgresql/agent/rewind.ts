@@ -1,6 +1,6 @@
 /** Undoes the end of this node's log, which the primary lacks. Each step can be killed at any moment, and what it undoes is kept. */
 import { lsnText, segmentOf } from "../log.ts";
-import { markAsOurs, rewindFile, timelineName } from "./data.ts";
+import { majorVersion, markAsOurs, rewindFile, timelineName } from "./data.ts";
 import { type Instance, parentOf } from "./instance.ts";
 import { REPAIR_STOP_MS, stopServer } from "./processes.ts";
 import type { Primary } from "./source.ts";
@@ -32,7 +32,8 @@ export async function rewind(db: Instance, primary: Primary, undone: Range): Pro
   await keepLog(db, undone);
   await files.asOwner.write(rewindFile(db), "begun");
   files.asRoot.sync(parentOf(db.aside));
-  await db.programs.rewind(primary.connection);
+  const syncsWholeDisk = majorVersion(db) >= 17 && db.machine.canSyncWholeDisk();
+  await db.programs.rewind(primary.connection, syncsWholeDisk);
   await markAsOurs(db, primary.timeline, db.datadir);
   await files.asOwner.write(rewindFile(db), `${primary.timeline}`);
 }

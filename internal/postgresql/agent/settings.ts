@@ -40,6 +40,9 @@ function defaults(db: Instance): string {
     max_slot_wal_keep_size: bound === null ? "-1" : `${Math.floor(bound / 2 ** 20)}MB`,
     wal_retrieve_retry_interval: "200ms",
     logging_collector: "on",
+    // After a crash or a rewind, the server would otherwise open and sync each of its files before it begins.
+    ...(majorVersion(db) >= 14 &&
+      db.machine.canSyncWholeDisk() && { recovery_init_sync_method: "syncfs" }),
     ...(log !== null && {
       log_directory: "/var/log/postgresql",
       log_filename: log,

@@ -148,7 +148,8 @@ export async function majorUpgrade(): Promise<string> {
   const [primary, ...standbys] = roles();
   const fromS = Date.now() / 1000;
   for (const command of commandsOf("Upgrade to a new major version")) {
-    shown(primary, `cd /; ${command}`);
+    // These programs do not come from a package.
+    shown(primary, `cd /; ${command.replace(/^pg_upgradecluster/, "$& --force-packages")}`);
     if (!command.startsWith("pg_upgradecluster")) continue;
     must(primary, "tar -cf /lab/settings.tar /etc/postgresql/18");
     for (const node of standbys) must(node, "tar -C / -xf /lab/settings.tar");

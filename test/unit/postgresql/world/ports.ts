@@ -87,6 +87,7 @@ function machineOf(node: Node, process: Process): Ports["machine"] {
     log: (line) => process.isAlive && node.world.note(`${node.name} logs: ${line}`),
     salt: () => new Uint8Array(16),
     hasProgram: () => true,
+    canSyncWholeDisk: () => true,
     pid: () => process.pid,
     startWorker: async () => node.spawn(WORKER_ACTION).process.pid,
     isWorker: (pid) => worker(pid)?.isAlive === true,
