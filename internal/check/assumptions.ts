@@ -4,7 +4,7 @@ import type { Cluster } from "./cluster.ts";
 import { sbdTimeoutsOf } from "./report.ts";
 
 export function assumptionsOf(cluster: Cluster): string[] {
-  const { conf, fencing, services } = cluster;
+  const { conf, fencing, primitives } = cluster;
   const agents = fencing.clusterDevices.map(({ agent }) => agent);
   const known = sbdTimeoutsOf(cluster);
   const rows: [applies: boolean, sentence: string][] = [
@@ -33,7 +33,7 @@ export function assumptionsOf(cluster: Cluster): string[] {
       "In a split, both sides reach the arbitrator and pass their heuristics.",
     ],
     [
-      services.some(({ resource }) => resource.top().promotable),
+      primitives.some(({ resource }) => resource.top().promotable),
       "The agents keep their promotion scores.",
     ],
   ];

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { shell } from "../base/mod.ts";
 import { nameList, say } from "../messages/mod.ts";
-import type { Service } from "./services.ts";
+import type { Primitive } from "./primitives.ts";
 import type { StorageFacts } from "./storage-settings.ts";
 import type { Check } from "./types.ts";
 
@@ -21,7 +21,7 @@ const Definitions = z.object({
 });
 type Definitions = z.infer<typeof Definitions>;
 
-export function isErasedBroker({ agent, wanted }: Service): boolean {
+export function isErasedBroker({ agent, wanted }: Primitive): boolean {
   return wanted && agent === "ocf:heartbeat:rabbitmq-cluster";
 }
 
@@ -31,8 +31,8 @@ export const BROKER_CHECKS: readonly Check<BrokerFacts>[] = [
     title: "a user of RabbitMQ that would be lost when all its nodes stop",
     basis: "observed",
     severity: "warning",
-    *find({ services, read, running }) {
-      const id = services.find(isErasedBroker)?.id;
+    *find({ primitives, read, running }) {
+      const id = primitives.find(isErasedBroker)?.id;
       const live = parse(running);
       if (id === undefined || live === null) return;
       const path = importedPath(read);

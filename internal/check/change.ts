@@ -30,7 +30,7 @@ export async function newFindings(
       else if (states !== undefined) after.agents.set(node, states);
     }),
   );
-  const simulates = after.working.nodes.length * after.services.length <= MOST_SIMULATED_PLACES;
+  const simulates = after.working.nodes.length * after.primitives.length <= MOST_SIMULATED_PLACES;
   if (!simulates)
     unknowns.push("Whether every failover still works: run 'muster check' afterwards.");
   const findingsOf = (cluster: Cluster): Finding[] => {
@@ -63,12 +63,12 @@ function agentsToStart(
   after: Cluster,
   steps: Forecast["steps"],
 ): Map<string, string[]> {
-  const old = new Set(before.services.map(({ id, agent }) => `${id} ${agent}`));
+  const old = new Set(before.primitives.map(({ id, agent }) => `${id} ${agent}`));
   const starts = Map.groupBy(
     steps.filter(({ action, anyway }) => action === "start" && !anyway),
     ({ resource }) => resource,
   );
-  const places = after.services
+  const places = after.primitives
     .filter(({ wanted, resource }) => wanted && !resource.isConnection)
     .flatMap(({ id, agent, possible }) => {
       const nodes = old.has(`${id} ${agent}`)

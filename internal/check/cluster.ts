@@ -6,9 +6,9 @@ import type { CopyOptions } from "../forecast/mod.ts";
 import { type Node, unpackConstraints, unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
 import { factsOf, type Facts as State } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
+import { type Primitive, primitivesIn } from "./primitives.ts";
 import { Relations } from "./relations.ts";
 import type { AgentStates, Survey } from "./report.ts";
-import { type Service, servicesOf } from "./services.ts";
 
 export interface Cluster extends Survey {
   /** With its constraints unpacked. */
@@ -17,7 +17,7 @@ export interface Cluster extends Survey {
   state: State;
   /** The cluster nodes, without remote and guest nodes. */
   members: Node[];
-  services: Service[];
+  primitives: Primitive[];
   relations: Relations;
   fencing: ReturnType<typeof readConfiguration>;
   /** Null for a CIB that comes without one. */
@@ -41,14 +41,14 @@ export function clusterOf({ cib, conf, options }: ClusterInput): Cluster {
   const state = factsOf(working, "");
   unpackConstraints(working);
   const members = working.nodes.filter(({ isRemote }) => !isRemote);
-  const services = servicesOf(working);
+  const primitives = primitivesIn(working);
   const watchdog = supposedWatchdog(working.config.haveWatchdog);
   return {
     working,
     state,
     members,
-    services,
-    relations: new Relations(working, services),
+    primitives,
+    relations: new Relations(working, primitives),
     fencing: readConfiguration(cib, members[0]?.name ?? "", working.now, watchdog),
     conf,
     reports: [],
@@ -77,12 +77,12 @@ export function namesOf(nodes: readonly Node[]): string[] {
   return nodes.map(({ name }) => name);
 }
 
-export function idsOf(services: readonly { id: string }[]): string[] {
-  return services.map(({ id }) => id);
+export function idsOf(primitives: readonly { id: string }[]): string[] {
+  return primitives.map(({ id }) => id);
 }
 
 /** The word of pcs under which a resource is changed. */
-export function nounFor({ resource }: Service): "stonith" | "resource" {
+export function nounFor({ resource }: Primitive): "stonith" | "resource" {
   return resource.fenceDevice ? "stonith" : "resource";
 }
 

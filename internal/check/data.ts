@@ -11,8 +11,8 @@ import { nameList, say } from "../messages/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
 import { type Cluster, idsOf } from "./cluster.ts";
 import { areaOf } from "./data-folders.ts";
+import { allPrimariesOf, isAddress, isStorage, type Primitive } from "./primitives.ts";
 import { parametersOf, Relations } from "./relations.ts";
-import { allPrimariesOf, isAddress, isStorage, type Service } from "./services.ts";
 import type { Check } from "./types.ts";
 import { unitsOf } from "./units.ts";
 
@@ -36,17 +36,17 @@ export const DATA_CHECKS: readonly Check<Cluster>[] = [
     title: "a service that keeps data on its node's own disk, and can move",
     basis: "observed",
     severity: "warning",
-    *find({ services, reports, working }) {
-      for (const service of services) {
-        const { id } = service;
+    *find({ primitives, reports, working }) {
+      for (const primitive of primitives) {
+        const { id } = primitive;
         const seen = reports.filter(({ localData }) => localData?.[id]?.length);
-        const moving = seen.length === 0 ? [] : movingWith(service, services);
+        const moving = seen.length === 0 ? [] : movingWith(primitive, primitives);
         if (moving.length === 0) continue;
         const folders = [...new Set(seen.flatMap(({ localData }) => localData![id]!))];
         yield {
           subject: id,
           // No node is named, so that an acknowledgement outlasts a move.
-          resources: idsOf([...new Set([service, ...moving])]),
+          resources: idsOf([...new Set([primitive, ...moving])]),
           // Without fencing, each split leaves two copies that differ.
           ...(working.config.stateless &&
             !working.config.fencingEnabled && { severity: "critical" }),
@@ -118,12 +118,12 @@ export const DATA_CHECKS: readonly Check<Cluster>[] = [
 ];
 
 /** What takes the clients of a service to another node: the service itself, or the addresses of a clone. */
-function movingWith(service: Service, all: readonly Service[]): Service[] {
-  const { resource } = service;
+function movingWith(primitive: Primitive, all: readonly Primitive[]): Primitive[] {
+  const { resource } = primitive;
   const { isClone, promotable, unique } = resource.top();
-  const canMove = ({ wanted, possible, resource }: Service): boolean =>
+  const canMove = ({ wanted, possible, resource }: Primitive): boolean =>
     wanted && possible.length > 1 && !resource.top().isClone;
-  if (!isClone) return [service].filter(canMove);
+  if (!isClone) return [primitive].filter(canMove);
   if (promotable || unique || knownFamily(resource.type).replicates) return [];
   return all.filter(
     (each) =>
@@ -136,23 +136,23 @@ function movingWith(service: Service, all: readonly Service[]): Service[] {
 /** For the services that run on this node. Without a node, for those that run anywhere. */
 export function dataWatchesOf(
   working: WorkingSet,
-  all: readonly Service[],
+  all: readonly Primitive[],
   node?: Node,
 ): DataWatch[] {
   const relations = new Relations(working, all);
-  return all.flatMap((service) => {
-    const { id, agent, resource, activeOn } = service;
-    const { datadir, pgdata } = parametersOf(service);
-    const units = resource.cls === "ocf" || isStorage(resource) ? [] : unitsOf(service);
+  return all.flatMap((primitive) => {
+    const { id, agent, resource, activeOn } = primitive;
+    const { datadir, pgdata } = parametersOf(primitive);
+    const units = resource.cls === "ocf" || isStorage(resource) ? [] : unitsOf(primitive);
     const isProgram = agent === "ocf:muster:process";
     const usual = resource.provider === "heartbeat" ? knownAgent(agent).dataFolder : undefined;
     const folder = datadir ?? pgdata ?? usual;
     const named = folder?.startsWith("/") ? [folder] : [];
     const isHere = activeOn.some((each) => each === (node ?? each));
     if (!isHere || (!isProgram && units.length + named.length === 0)) return [];
-    if (movingWith(service, all).length === 0) return [];
+    if (movingWith(primitive, all).length === 0) return [];
     const storage = all.filter(
-      (each) => isStorage(each.resource) && !relations.canPart(each, service),
+      (each) => isStorage(each.resource) && !relations.canPart(each, primitive),
     );
     return {
       resource: id,

@@ -98,7 +98,7 @@ export class Simulator {
   readonly #untouched: ClusterCopy;
   readonly #before: Forecast["placement"];
   /** Neither fence devices nor the connections to remote nodes. */
-  readonly #services: Set<string>;
+  readonly #applications: Set<string>;
   readonly #unfenceable: string[];
   readonly #unfit: ReturnType<typeof unfitPlaces>;
   #unpacked: WorkingSet | undefined;
@@ -108,8 +108,8 @@ export class Simulator {
     const helpers = cluster.state.resources.filter(
       ({ agent, ofReplica }) => /^(stonith:|ocf:pacemaker:remote$)/.test(agent) || ofReplica,
     );
-    this.#services = new Set(cluster.state.resources.map(({ id }) => id));
-    for (const { id } of helpers) this.#services.delete(id);
+    this.#applications = new Set(cluster.state.resources.map(({ id }) => id));
+    for (const { id } of helpers) this.#applications.delete(id);
     this.#unfenceable = unanswered(cluster);
     this.#unfit = unfitPlaces(cluster);
     this.#untouched = this.copy();
@@ -130,8 +130,8 @@ export class Simulator {
     return copy;
   }
 
-  isService(name: string): boolean {
-    return this.#services.has(name.replace(/:\d+$/, ""));
+  isApplication(name: string): boolean {
+    return this.#applications.has(name.replace(/:\d+$/, ""));
   }
 
   forecast(copy: ClusterCopy): Forecast {
@@ -144,7 +144,7 @@ export class Simulator {
     const lost = this.#before
       .filter(({ resource, nodes, promoted }) => {
         const left = after.get(resource);
-        if (!this.isService(resource) || !ends.has(resource)) return false;
+        if (!this.isApplication(resource) || !ends.has(resource)) return false;
         return promoted.length > 0
           ? !left?.promoted.length
           : nodes.length > 0 && !left?.nodes.length;
@@ -152,7 +152,7 @@ export class Simulator {
       .map(({ resource }) => resource);
     const back = outages.filter(
       ({ resource, part, duration }) =>
-        this.isService(resource) && part !== "instance" && duration !== null,
+        this.isApplication(resource) && part !== "instance" && duration !== null,
     );
     const returns = new Set(back.map(({ resource }) => resource));
     return {
@@ -167,12 +167,12 @@ export class Simulator {
 
 /** Where a start would fail, by what the nodes have reported. */
 export function unfitPlaces(cluster: Cluster): { resource: string; node: string }[] {
-  const { reports, services } = cluster;
+  const { reports, primitives } = cluster;
   const proofs = refusalsIn(cluster).filter(({ isProof }) => isProof);
   return reports.flatMap(({ node, brokenConfigs, agents }) => {
     const invalid = proofs.filter((each) => each.node === node);
     const refused = new Set([...invalid, ...brokenConfigs].map(({ resource }) => resource));
-    return services
+    return primitives
       .filter(
         ({ id, agent, activeOn }) =>
           (refused.has(id) || agents[agent]?.problem) && !namesOf(activeOn).includes(node),

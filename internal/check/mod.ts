@@ -16,7 +16,7 @@ export {
 } from "./data-folders.ts";
 export type { SingleFailure } from "./failures.ts";
 export { BOOT_PATHS, bootRivals, type Need, needKey } from "./needs.ts";
-export { dependentServices, type NodePlan, planFor, type Validation } from "./plan.ts";
+export { dependentResources, type NodePlan, planFor, type Validation } from "./plan.ts";
 export { gist } from "./refusals.ts";
 export {
   type AgentState,
@@ -29,7 +29,7 @@ export {
 } from "./report.ts";
 export { runChecks } from "./run.ts";
 export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";
-export { type ServiceFiles, type SettingsPlan, settingsPlanOf } from "./service-files.ts";
+export { type ResourceFiles, type SettingsPlan, settingsPlanOf } from "./service-files.ts";
 export { startedCluster } from "./started.ts";
 export { STORAGE_CHECKS } from "./storage-settings.ts";
 export { aboutOf, CHECKS, checkCluster, checkFailures } from "./table.ts";

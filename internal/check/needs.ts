@@ -1,8 +1,8 @@
 /** What resources name or need on a node, and what else on a node would start them. */
 import { isTrue } from "../base/mod.ts";
 import { healthCheckOf, holdersOf, knownFamily } from "../cib/mod.ts";
+import { allPrimariesOf, isAddress, isStorage, type Primitive } from "./primitives.ts";
 import { parametersOf, pathUses } from "./relations.ts";
-import { allPrimariesOf, isAddress, isStorage, type Service } from "./services.ts";
 
 export interface Need {
   resource: string;
@@ -19,9 +19,9 @@ export function needKey({ kind, name }: Need): string {
 }
 
 /** What other resources provide is left out: it exists only where they run. */
-export function needsOf(services: readonly Service[]): Need[] {
-  const makesLinks = services.some(({ resource }) => resource.type === "symlink");
-  const paths = pathUses(services)
+export function needsOf(primitives: readonly Primitive[]): Need[] {
+  const makesLinks = primitives.some(({ resource }) => resource.type === "symlink");
+  const paths = pathUses(primitives)
     .filter(
       ({ user, parameter, path, providers }) =>
         !isSetByRule(user, parameter) &&
@@ -41,29 +41,29 @@ export function needsOf(services: readonly Service[]): Need[] {
         ),
     )
     .map(({ user, path }): Need => ({ resource: user.id, kind: "path", name: path }));
-  const makesInterfaces = services.some(({ resource }) => resource.type.startsWith("iface-"));
-  const others = services
+  const makesInterfaces = primitives.some(({ resource }) => resource.type.startsWith("iface-"));
+  const others = primitives
     .filter(({ resource }) => !resource.fenceDevice)
-    .flatMap((service): Need[] => {
-      const parameters = parametersOf(service);
-      const user = isSetByRule(service, "user", "pgdba", "system_user")
+    .flatMap((primitive): Need[] => {
+      const parameters = parametersOf(primitive);
+      const user = isSetByRule(primitive, "user", "pgdba", "system_user")
         ? undefined
         : (parameters["user"] ??
           parameters["pgdba"] ??
           parameters["system_user"] ??
-          knownFamily(service.resource.type).user);
+          knownFamily(primitive.resource.type).user);
       const nic =
-        makesInterfaces || isSetByRule(service, "nic", "interface")
+        makesInterfaces || isSetByRule(primitive, "nic", "interface")
           ? undefined
           : (parameters["nic"] ?? parameters["interface"])?.split(":")[0];
       return [
         ...(typeof user === "string"
-          ? [{ resource: service.id, kind: "user", name: user } as const]
+          ? [{ resource: primitive.id, kind: "user", name: user } as const]
           : []),
-        ...(nic ? [{ resource: service.id, kind: "interface", name: nic } as const] : []),
+        ...(nic ? [{ resource: primitive.id, kind: "interface", name: nic } as const] : []),
       ];
     });
-  const programs = services.flatMap(({ id, resource }): Need[] => {
+  const programs = primitives.flatMap(({ id, resource }): Need[] => {
     const check = healthCheckOf(resource.xml);
     return check?.ok && check.value.target.type === "program"
       ? [{ resource: id, kind: "path", name: check.value.target.path }]
@@ -73,7 +73,7 @@ export function needsOf(services: readonly Service[]): Need[] {
 }
 
 /** A rule can give each node its own value, such as the name of its interface. */
-function isSetByRule({ resource }: Service, ...parameters: string[]): boolean {
+function isSetByRule({ resource }: Primitive, ...parameters: string[]): boolean {
   return holdersOf(resource.xml)
     .flatMap((holder) => holder.elements("instance_attributes"))
     .filter((set) => set.first("rule") !== null)
@@ -103,21 +103,21 @@ export const BOOT_PATHS: readonly string[] = [
 
 /** The files among {@link BOOT_PATHS} by which the node itself would mount, activate or start a resource. */
 export function bootRivals(
-  services: readonly Service[],
+  primitives: readonly Primitive[],
   files: readonly { path: string; text: string }[],
 ): { resource: string; file: string }[] {
   return files.flatMap(({ path, text }) => {
     const settings = text.replace(/#.*/g, "");
-    return services
-      .filter((service) => service.wanted && setsUp(service, path, settings))
+    return primitives
+      .filter((primitive) => primitive.wanted && setsUp(primitive, path, settings))
       .map(({ id }) => ({ resource: id, file: path }));
   });
 }
 
-function setsUp(service: Service, path: string, text: string): boolean {
-  const { resource } = service;
+function setsUp(primitive: Primitive, path: string, text: string): boolean {
+  const { resource } = primitive;
   const { directory, vgname, volgrpname, ip, ipv6addr, config, lvs_support, vg_access_mode } =
-    parametersOf(service);
+    parametersOf(primitive);
   // With LVS, every node keeps the address on its loopback interface.
   if (isTrue(lvs_support)) return false;
   // A shared volume group cannot be activated until its agent has started the locking.

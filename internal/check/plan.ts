@@ -13,8 +13,14 @@ import { mailHosts } from "./checks/alerts.ts";
 import { needsAdvice } from "./checks/settings.ts";
 import { type DataWatch, dataWatchesOf } from "./data.ts";
 import { type Need, needsOf } from "./needs.ts";
+import {
+  allPrimariesOf,
+  isAddress,
+  isStorage,
+  type Primitive,
+  primitivesIn,
+} from "./primitives.ts";
 import { type SettingsPlan, settingsPlanOf } from "./service-files.ts";
-import { allPrimariesOf, isAddress, isStorage, type Service, servicesOf } from "./services.ts";
 import { CLUSTER_UNITS, configTestOf, isRunAsUnit, unitsOf } from "./units.ts";
 
 /** A management board has only a few sessions, so not every node asks it. */
@@ -51,13 +57,13 @@ export interface NodePlan {
   needs: Need[];
   settings: SettingsPlan;
   data: DataWatch[];
-  services: Service[];
+  primitives: Primitive[];
 }
 
 /** `working` must have its constraints unpacked. */
 export function planFor(working: WorkingSet, name: string): NodePlan {
   const node = working.nodesByName.get(name);
-  const all = servicesOf(working);
+  const all = primitivesIn(working);
   const own = all.filter(({ possible }) => node !== undefined && possible.includes(node));
   const alerts = working.cib.first("configuration")?.first("alerts")?.elements("alert") ?? [];
   return {
@@ -69,10 +75,10 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     rivalUnits: own.flatMap(unitsOf),
     resourceUnits: own.filter(isRunAsUnit).flatMap(unitsOf),
     validations: node === undefined ? [] : validations(working, own, node),
-    configTests: own.flatMap((service) => {
-      const test = service.wanted ? configTestOf(service) : null;
-      return test && node && !missingOn(node, service.resource).some(isStorage)
-        ? { resource: service.id, ...test }
+    configTests: own.flatMap((primitive) => {
+      const test = primitive.wanted ? configTestOf(primitive) : null;
+      return test && node && !missingOn(node, primitive.resource).some(isStorage)
+        ? { resource: primitive.id, ...test }
         : [];
     }),
     volumes: all.flatMap(({ id, resource, activeOn }) => {
@@ -92,7 +98,7 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
       all,
     ),
     data: node === undefined ? [] : dataWatchesOf(working, all, node),
-    services: own,
+    primitives: own,
     mailHosts: node?.isRemote ? [] : mailHosts(working),
     alerts: node?.isRemote ? [] : alerts.flatMap((alert) => alert.get("path") ?? []),
   };
@@ -102,12 +108,13 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
  * A resource that must run with something that is elsewhere cannot be validated: its agent would miss the
  * files, the address or the daemon. One that runs here is validated for comparison with the other nodes.
  */
-function validations(working: WorkingSet, services: Service[], node: Node): Validation[] {
+function validations(working: WorkingSet, primitives: Primitive[], node: Node): Validation[] {
   if (node.maintenance) return [];
-  const due = services
-    .filter((service) =>
-      (service.activeOn.includes(node) ? service.possible : [node]).some(
-        (each) => needsValidation(service, each) && missingOn(each, service.resource).length === 0,
+  const due = primitives
+    .filter((primitive) =>
+      (primitive.activeOn.includes(node) ? primitive.possible : [node]).some(
+        (each) =>
+          needsValidation(primitive, each) && missingOn(each, primitive.resource).length === 0,
       ),
     )
     .map(({ id, agent, resource, activeOn }) => ({
@@ -127,17 +134,18 @@ function validations(working: WorkingSet, services: Service[], node: Node): Vali
   }));
 }
 
-function needsValidation({ wanted, activeOn, resource }: Service, node: Node): boolean {
+function needsValidation({ wanted, activeOn, resource }: Primitive, node: Node): boolean {
   const isOcf = resource.cls === "ocf" && !resource.isConnection;
   return wanted && isOcf && resource.managed && !activeOn.includes(node);
 }
 
 /** The resources that some node cannot validate, because they must run with one that is elsewhere. */
-export function dependentServices(services: readonly Service[]): string[] {
-  return services
-    .filter((service) =>
-      service.possible.some(
-        (node) => needsValidation(service, node) && missingOn(node, service.resource).length > 0,
+export function dependentResources(primitives: readonly Primitive[]): string[] {
+  return primitives
+    .filter((primitive) =>
+      primitive.possible.some(
+        (node) =>
+          needsValidation(primitive, node) && missingOn(node, primitive.resource).length > 0,
       ),
     )
     .map(({ id }) => id);

@@ -9,10 +9,10 @@ export interface Refusal {
   isProof: boolean;
 }
 
-export function refusalsIn({ reports, services }: Cluster): Refusal[] {
+export function refusalsIn({ reports, primitives }: Cluster): Refusal[] {
   return reports.flatMap(({ node, invalid }) =>
     invalid.flatMap(({ resource, reason }) => {
-      const active = namesOf(services.find(({ id }) => id === resource)?.activeOn ?? []);
+      const active = namesOf(primitives.find(({ id }) => id === resource)?.activeOn ?? []);
       if (active.includes(node)) return [];
       // A node of 0.4.0 does not validate what it runs. During an upgrade, the refusal has to count.
       const differs = (other: (typeof reports)[number]): boolean =>

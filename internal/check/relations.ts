@@ -3,7 +3,7 @@ import { INFINITY_SCORE } from "../base/mod.ts";
 import { usualParameters } from "../cib/mod.ts";
 import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
 import { type StartOrder, startOrderOf } from "../status/mod.ts";
-import { allPrimariesOf, type Service } from "./services.ts";
+import { allPrimariesOf, type Primitive } from "./primitives.ts";
 
 /** Links between primitives, by their ids. */
 class Graph {
@@ -40,12 +40,12 @@ export class Relations {
   readonly #together = new Graph();
 
   /** `working` must have its constraints unpacked. */
-  constructor(working: WorkingSet, services: readonly Service[]) {
+  constructor(working: WorkingSet, primitives: readonly Primitive[]) {
     this.orders = working.orderings.flatMap(startOrderOf);
     for (const { first, later } of this.orders) this.#before.link(first, later);
     for (const { score, dependent, primary } of working.colocations)
       if (score >= INFINITY_SCORE) this.#join(dependent, primary);
-    for (const { resource } of services) {
+    for (const { resource } of primitives) {
       const { parent } = resource;
       const previous = parent?.children[parent.children.indexOf(resource) - 1];
       if (previous && parent?.group?.ordered) this.#before.link(previous, resource);
@@ -68,7 +68,7 @@ export class Relations {
   }
 
   /** A clone without roles is taken to run wherever it is needed. */
-  canPart(needed: Service, user: Service): boolean {
+  canPart(needed: Primitive, user: Primitive): boolean {
     const { isClone, promotable } = needed.resource.top();
     if ((isClone && !promotable) || this.#together.reaches(needed.id, user.id)) return false;
     if (allPrimariesOf(user.resource).some(({ xml }) => xml.id === needed.id)) return false;
@@ -84,16 +84,16 @@ export class Relations {
   }
 }
 
-export function parametersOf({ resource }: Service): Record<string, string | undefined> {
+export function parametersOf({ resource }: Primitive): Record<string, string | undefined> {
   return usualParameters(resource.xml);
 }
 
 /** The beginnings of the paths that exist only while a resource runs. */
-function providedBy(service: Service): string[] {
+function providedBy(primitive: Primitive): string[] {
   const { directory, vgname, volgrpname, drbd_resource, raiddev, md_dev, crypt_dev } =
-    parametersOf(service);
+    parametersOf(primitive);
   const group = vgname ?? volgrpname;
-  switch (service.resource.type) {
+  switch (primitive.resource.type) {
     case "Filesystem":
       return directory ? [`${directory.replace(/\/+$/, "")}/`] : [];
     case "LVM":
@@ -117,18 +117,18 @@ function providedBy(service: Service): string[] {
 
 /** A path in a service's parameters. */
 export interface PathUse {
-  user: Service;
+  user: Primitive;
   parameter: string;
   path: string;
   /** The resources that make it appear. Of several, any one may be meant. */
-  providers: Service[];
+  providers: Primitive[];
 }
 
-export function pathUses(services: readonly Service[]): PathUse[] {
-  const provided = services.flatMap((service) =>
-    providedBy(service).map((prefix) => ({ service, prefix })),
+export function pathUses(primitives: readonly Primitive[]): PathUse[] {
+  const provided = primitives.flatMap((primitive) =>
+    providedBy(primitive).map((prefix) => ({ primitive, prefix })),
   );
-  return services.flatMap((user) =>
+  return primitives.flatMap((user) =>
     Object.entries(parametersOf(user)).flatMap(([parameter, path]) => {
       if (!path?.startsWith("/")) return [];
       const own = providedBy(user);
@@ -138,7 +138,7 @@ export function pathUses(services: readonly Service[]): PathUse[] {
       const longest = Math.max(...matches.map(({ prefix }) => prefix.length));
       const providers = matches
         .filter(({ prefix }) => prefix.length === longest)
-        .map(({ service }) => service);
+        .map(({ primitive }) => primitive);
       return { user, parameter, path, providers };
     }),
   );

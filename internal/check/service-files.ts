@@ -3,11 +3,11 @@ import { addressOf, healthCheckOf, pathList } from "../cib/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { pathsNamedIn, plainPath } from "../settings/mod.ts";
 import { needsOf } from "./needs.ts";
+import { isAddress, isStorage, type Primitive } from "./primitives.ts";
 import { parametersOf } from "./relations.ts";
-import { isAddress, isStorage, type Service } from "./services.ts";
 import { unitsOf } from "./units.ts";
 
-export interface ServiceFiles {
+export interface ResourceFiles {
   resource: string;
   units: string[];
   /** An agent starts the program, so only the packages of the units matter, and not their definitions. */
@@ -22,7 +22,7 @@ export interface ServiceFiles {
 
 export interface SettingsPlan {
   node: string;
-  resources: ServiceFiles[];
+  resources: ResourceFiles[];
   /** What the cluster mounts or links. It exists on one node only. */
   mounts: string[];
   /** These addresses are no node's own. */
@@ -30,19 +30,19 @@ export interface SettingsPlan {
 }
 
 /** The replicas of a database, and other instances with an identity, differ on purpose. */
-function hasIdentity({ resource }: Service): boolean {
+function hasIdentity({ resource }: Primitive): boolean {
   return lineage(resource).some((each) => each.clone && (each.promotable || each.unique));
 }
 
 export function settingsPlanOf(
   node: string,
-  own: readonly Service[],
-  all: readonly Service[],
+  own: readonly Primitive[],
+  all: readonly Primitive[],
 ): SettingsPlan {
   const needed = new Set(needsOf(all).map(({ name }) => name));
   const resources = own
     .filter(({ resource }) => !resource.fenceDevice && !isAddress(resource) && !isStorage(resource))
-    .map((service) => filesOf(service, needed))
+    .map((primitive) => filesOf(primitive, needed))
     .filter(({ units, configured, named, listed }) => [units, configured, named, listed].flat()[0]);
   const mounts = all.flatMap((each) => {
     const { directory, link } = parametersOf(each);
@@ -52,16 +52,16 @@ export function settingsPlanOf(
   return { node, resources, mounts: mounts.map(plainPath), floating };
 }
 
-function filesOf(service: Service, needed: ReadonlySet<string>): ServiceFiles {
-  const { id, resource } = service;
+function filesOf(primitive: Primitive, needed: ReadonlySet<string>): ResourceFiles {
+  const { id, resource } = primitive;
   const listed = pathList(resource.meta.get("settings-files") ?? "").map(plainPath);
   const files = { resource: id, isAgent: resource.cls === "ocf", listed };
-  if (hasIdentity(service)) return { ...files, units: [], configured: [], named: [] };
-  const { command = "", cmdline_options = "", ...parameters } = parametersOf(service);
+  if (hasIdentity(primitive)) return { ...files, units: [], configured: [], named: [] };
+  const { command = "", cmdline_options = "", ...parameters } = parametersOf(primitive);
   const check = healthCheckOf(resource.xml);
   return {
     ...files,
-    units: unitsOf(service),
+    units: unitsOf(primitive),
     configured: Object.entries(parameters).flatMap(([name, value = ""]) =>
       /conf/i.test(name) && value.startsWith("/") && needed.has(value) ? plainPath(value) : [],
     ),

@@ -1,12 +1,12 @@
 /** Settings of DRBD and NFS on one node that cost data or a failover. */
 import { say } from "../messages/mod.ts";
+import type { Primitive } from "./primitives.ts";
 import { parametersOf } from "./relations.ts";
-import type { Service } from "./services.ts";
 import type { Check, Found } from "./types.ts";
 
 export interface StorageFacts {
   /** Those that may run on this node. */
-  services: readonly Service[];
+  primitives: readonly Primitive[];
   /** These files, and the files in these folders, as far as they exist. */
   read(paths: string[]): { path: string; text: string }[];
 }
@@ -47,8 +47,10 @@ export const STORAGE_CHECKS: readonly Check<StorageFacts>[] = [
     title: "an NFS server whose `fsidd` keeps the shared folder busy",
     basis: "observed",
     severity: "warning",
-    *find({ services, read }) {
-      for (const service of services.filter(({ agent }) => agent === "ocf:heartbeat:nfsserver")) {
+    *find({ primitives, read }) {
+      for (const primitive of primitives.filter(
+        ({ agent }) => agent === "ocf:heartbeat:nfsserver",
+      )) {
         const script = read(["/usr/lib/ocf/resource.d/heartbeat/nfsserver"])[0]?.text;
         const unit = read(
           UNIT_FOLDERS.flatMap((folder) => [
@@ -60,9 +62,9 @@ export const STORAGE_CHECKS: readonly Check<StorageFacts>[] = [
           .join("\n");
         const isStopped =
           script?.includes("fsidd") !== false || /^(PartOf|BindsTo)\s*=.*nfs-/m.test(unit);
-        if (!parametersOf(service)["nfs_shared_infodir"] || unit === "" || isStopped) continue;
+        if (!parametersOf(primitive)["nfs_shared_infodir"] || unit === "" || isStopped) continue;
         yield {
-          ...about(service.id, "nfs-fsidd.text"),
+          ...about(primitive.id, "nfs-fsidd.text"),
           fix: "printf '[Unit]\\nPartOf=nfs-server.service\\n' | install -D -m 644 /dev/stdin /etc/systemd/system/fsidd.service.d/cluster.conf && systemctl daemon-reload",
         };
       }
@@ -79,13 +81,13 @@ function about(
 
 /** Those whose section is in the usual files. An option comes from that section, or else from `common`. */
 function drbdResources({
-  services,
+  primitives,
   read,
 }: StorageFacts): { id: string; option(name: string): string | undefined }[] {
-  return services
+  return primitives
     .filter(({ resource, wanted }) => wanted && resource.type === "drbd")
-    .flatMap((service) => {
-      const { drbdconf = "/etc/drbd.conf", drbd_resource: name = "" } = parametersOf(service);
+    .flatMap((primitive) => {
+      const { drbdconf = "/etc/drbd.conf", drbd_resource: name = "" } = parametersOf(primitive);
       const files = read([drbdconf, "/etc/drbd.d"]).filter(({ path }) =>
         /\.(conf|res)$/.test(path),
       );
@@ -100,7 +102,7 @@ function drbdResources({
         "\n",
       );
       return {
-        id: service.id,
+        id: primitive.id,
         option: (option: string) =>
           new RegExp(`[\\s{;]${option}\\s+"?([^";]+)`).exec(settings)?.[1]?.trim(),
       };

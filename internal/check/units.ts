@@ -1,7 +1,7 @@
 /** The systemd units that bear on a cluster. */
 import { knownAgent, knownUnit } from "../cib/mod.ts";
 import { unitName } from "../executor/mod.ts";
-import type { Service } from "./services.ts";
+import type { Primitive } from "./primitives.ts";
 
 export const CLUSTER_UNITS: readonly string[] = [
   "corosync.service",
@@ -11,7 +11,7 @@ export const CLUSTER_UNITS: readonly string[] = [
 ];
 
 /** The units that would start a resource's program behind the cluster's back. */
-export function unitsOf({ agent }: Service): string[] {
+export function unitsOf({ agent }: Primitive): string[] {
   return unitsOfAgent(agent);
 }
 
@@ -28,19 +28,19 @@ export function isAmongUnits(units: readonly string[], list: readonly string[]):
 }
 
 /** Whether the cluster starts the resource through its unit. The agent nfsserver does that too. */
-export function isRunAsUnit({ resource: { cls, type } }: Service): boolean {
+export function isRunAsUnit({ resource: { cls, type } }: Primitive): boolean {
   return cls !== "ocf" || type === "nfsserver";
 }
 
 export function configTestOf({
   resource: { cls, type },
-}: Service): { file: string; argv: string[] } | null {
+}: Primitive): { file: string; argv: string[] } | null {
   return (cls !== "ocf" && knownUnit(type).configTest) || null;
 }
 
 /** The commands by which these resources test their settings before a reload. */
 export function settingsTestsOf(
-  all: readonly Service[],
+  all: readonly Primitive[],
   ids: readonly string[],
 ): { resource: string; file: string; argv: string[] }[] {
   return all.flatMap((each) => {

@@ -53,7 +53,7 @@ export {
   keepsLock,
   ShutdownLocks,
 } from "./shutdown-lock.ts";
-export { servicesOf, soleServices } from "./sole-services.ts";
+export { activeIn, soleResources } from "./sole-resources.ts";
 export { canRunNothing, turnsBehind, turnsToWait } from "./split.ts";
 export { throttledLimit } from "./throttle.ts";
 export { Transition } from "./transition.ts";

@@ -8,7 +8,7 @@ import {
   failureText,
   type Operation,
   partsOf,
-  servicesDown,
+  resourcesDown,
 } from "../status/mod.ts";
 import {
   amend,
@@ -200,7 +200,7 @@ class Run {
     const isIdle = partsOf(facts, this.#preview.touched).some(
       ({ serving, disabled }) => !serving && !disabled,
     );
-    const awaits = isIdle && !this.#ending.failed && servicesDown(cib, time).awaitsAgent;
+    const awaits = isIdle && !this.#ending.failed && resourcesDown(cib, time).awaitsAgent;
     return awaits ? "an agent has yet to set a score" : null;
   }
 

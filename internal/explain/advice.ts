@@ -3,7 +3,7 @@ import {
   costsData,
   doubledBy,
   type ForecastStep,
-  forgottenServices,
+  forgottenResources,
   isLost,
   type MissingQuorum,
   membersCanFence,
@@ -184,7 +184,7 @@ function* cautionsOf(
   steps: ForecastStep[],
 ): Iterable<Message> {
   if (victims.length > 0) yield say("explain.if-fencing-accepted", { nodes: victims });
-  const doubled = doubledBy(forgottenServices(state), steps);
+  const doubled = doubledBy(forgottenResources(state), steps);
   for (const [node, left] of Map.groupBy(doubled, (each) => each.node))
     yield say("explain.once-not-running", { node, resources: left.map(({ service }) => service) });
 }

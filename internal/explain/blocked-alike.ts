@@ -1,4 +1,4 @@
-import { serviceName } from "../forecast/mod.ts";
+import { resourceName } from "../forecast/mod.ts";
 import { type Message, nameList, say } from "../messages/mod.ts";
 import type { Resource, WorkingSet } from "../scheduler/mod.ts";
 import { lastFailure } from "./words.ts";
@@ -18,13 +18,13 @@ export function blockedAlike(
   const alike = Map.groupBy(
     blocked,
     ({ instance, task, result }) =>
-      `${serviceName(instance)} ${task} ${result.replace(/\d+/g, "")}`,
+      `${resourceName(instance)} ${task} ${result.replace(/\d+/g, "")}`,
   );
   const sentences = new Map<Resource, Message>();
   for (const same of alike.values().filter(({ length }) => length > 1)) {
     const { instance, task, result } = same[0]!;
     const sentence = say("explain.blocked-alike", {
-      resource: serviceName(instance),
+      resource: resourceName(instance),
       nodes: nameList(same.map(({ node }) => node).sort()),
       task,
       reason: result,

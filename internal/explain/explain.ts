@@ -5,7 +5,7 @@ import {
   ClusterCopy,
   checkReportsOf,
   findOrderLoop,
-  forgottenServices,
+  forgottenResources,
   type HoldUp,
   holdUpMessage,
   holdUps,
@@ -13,7 +13,7 @@ import {
   type MissingQuorum,
   type OrderLoop,
   primitivesNamed,
-  serviceName,
+  resourceName,
 } from "../forecast/mod.ts";
 import { english, type Message, say } from "../messages/mod.ts";
 import { doubtsAbout, type Resource, roleName, type WorkingSet } from "../scheduler/mod.ts";
@@ -283,7 +283,7 @@ function nodeAdvice(
 
 /** A sentence, if the transitions after the next one lead elsewhere. */
 function laterRemarks({ working, outlook, atRest }: Inquiry, resource: Resource): Message[] {
-  const name = serviceName(resource);
+  const name = resourceName(resource);
   const next = primitivesNamed(working, name).flatMap((each) => fateOf(each, outlook).reached);
   const last = nodesIn(atRest, resource).join(", ");
   const names = next.map((node) => node.name).sort();
@@ -338,13 +338,13 @@ function* remarks(
     const plain = remedy !== undefined && remedy.first === undefined && more.length === 0;
     if (plain) yield say("explain.left-alone", { step: adviser.lines([remedy])[0]! });
   }
-  for (const { service, node } of forgottenServices(working)) {
+  for (const { service, node } of forgottenResources(working)) {
     if (service.split(" ")[0] === resource.xml.id)
       yield say("explain.left-behind", { resource: service, node });
   }
   for (const { resource: other, node, about, because } of doubtsAbout(working, resource)) {
     const values = {
-      resource: serviceName(other),
+      resource: resourceName(other),
       node: node.name,
       why: say(`explain.doubt.${because}`),
     };

@@ -1,6 +1,6 @@
 /** What somebody who asks about a resource may be after. */
 
-import { liveNodes, primitivesNamed, serviceName } from "../forecast/mod.ts";
+import { liveNodes, primitivesNamed, resourceName } from "../forecast/mod.ts";
 import { type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import type { Goal } from "./advice.ts";
 import { candidatesFor, obstaclesOf } from "./candidates.ts";
@@ -9,7 +9,7 @@ import { unpromoted } from "./promotion.ts";
 
 /** The same resource in another state; of an anonymous clone, all instances. */
 function twins(state: WorkingSet, resource: Resource): Resource[] {
-  return primitivesNamed(state, serviceName(resource));
+  return primitivesNamed(state, resourceName(resource));
 }
 
 /** The nodes where it runs in that state. */

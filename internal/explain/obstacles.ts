@@ -1,7 +1,7 @@
 /** What keeps a resource off one node. */
 
 import { INFINITY_SCORE } from "../base/mod.ts";
-import { awaitedSetter, isLost, lineage, primitivesNamed, serviceName } from "../forecast/mod.ts";
+import { awaitedSetter, isLost, lineage, primitivesNamed, resourceName } from "../forecast/mod.ts";
 import { clauses, joined, type Message, say } from "../messages/mod.ts";
 import {
   type Node,
@@ -249,12 +249,12 @@ function failure({ working, resource, node }: Spot, why: Message, anywhere: bool
   const remedies = failures.map(({ part, where }) => cleanUp(part, where));
   const [first] = failures;
   if (first === undefined) return { why, remedies: [cleanUp(resource, node)] };
-  const name = serviceName(first.part);
+  const name = resourceName(first.part);
   const last = lastFailure(working, first.part, first.where);
   const withResult = (what: Message): Message =>
     last === undefined ? what : say("explain.with-result", { what, reason: last.result });
   const cause = { remedies, isFailure: true };
-  if (first.where !== node || name !== serviceName(resource))
+  if (first.where !== node || name !== resourceName(resource))
     return {
       ...cause,
       why: say("explain.failed-elsewhere", { why, resource: name, node: first.where.name }),
@@ -274,7 +274,7 @@ function failure({ working, resource, node }: Spot, why: Message, anywhere: bool
 }
 
 function hasFailed(working: WorkingSet, resource: Resource, node: Node): boolean {
-  const name = serviceName(resource);
+  const name = resourceName(resource);
   if ([...node.attributes.keys()].some((key) => key.startsWith(`fail-count-${name}#`))) return true;
   return working.failedOps.some((each) => each.node === node.name && each.xml.parent?.id === name);
 }

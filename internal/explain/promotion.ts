@@ -1,5 +1,5 @@
 import { formatScore, INFINITY_SCORE, parseScore } from "../base/mod.ts";
-import { lineage, serviceName } from "../forecast/mod.ts";
+import { lineage, resourceName } from "../forecast/mod.ts";
 import { say } from "../messages/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import { type Cause, nodeList } from "./cause.ts";
@@ -37,7 +37,7 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
   yield* absentPartners(clone);
   yield* roleBans(working, resource, node);
   const names = new Set(
-    parts.flatMap((part) => [`master-${serviceName(part)}`, `master-${part.nameInHistory}`]),
+    parts.flatMap((part) => [`master-${resourceName(part)}`, `master-${part.nameInHistory}`]),
   );
   const nodes = parts.flatMap(({ assignedTo }) => assignedTo ?? []);
   const holders = nodes.flatMap((each) => [each, each.connection?.launcher?.assignedTo ?? each]);
@@ -49,7 +49,7 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
         : [];
     return yield {
       code: "no-promotion-score",
-      why: say("explain.no-scores", { resource: serviceName(resource), nodes: nodeList(nodes) }),
+      why: say("explain.no-scores", { resource: resourceName(resource), nodes: nodeList(nodes) }),
       remedies: away.length > 0 ? away : remedies,
     };
   }
@@ -77,7 +77,7 @@ export function barsToPromotion(
     ...(working.reasons?.rankParts(instance) ?? []),
     ...(working.reasons?.promotion(instance) ?? []),
   ].filter(({ delta, reason }) => delta < 0 && reason.kind !== "promotion-order");
-  const attribute = say("explain.score-attribute", { resource: serviceName(resource) });
+  const attribute = say("explain.score-attribute", { resource: resourceName(resource) });
   return parts.map(({ delta, reason }) => {
     if (reason.kind === "no-promotion-score")
       return {
@@ -128,7 +128,7 @@ function* roleBans(working: WorkingSet, resource: Resource, node: Node): Iterabl
 
 /** The newest data may be on a node that is away. The one whose agent last gave the best score comes first. */
 function returnOfNodes({ cib, nodes }: WorkingSet, resource: Resource): Remedy[] {
-  const id = serviceName(resource);
+  const id = resourceName(resource);
   const rank = ({ attributes }: Node): number =>
     attributes.get(`${id}-data-status`) === "LATEST"
       ? INFINITY_SCORE

@@ -17,7 +17,7 @@ import {
   liveNodes,
   type MissingQuorum,
   pairsOf,
-  serviceName,
+  resourceName,
   setNodePair,
   setPair,
   transientPair,
@@ -205,7 +205,7 @@ function bringingBack(node: string, remedy: Remedy): Remedy {
       remedy.apply(copy);
       const { resources, nodesByName } = copy.original;
       const promotable = resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
-      for (const [id, instances] of Map.groupBy(promotable, serviceName)) {
+      for (const [id, instances] of Map.groupBy(promotable, resourceName)) {
         const isPromoted = instances.some(
           (each) => each.currentRole === Role.promoted && liveNodes(each).length > 0,
         );
@@ -273,7 +273,7 @@ export function unsetAttribute(
 }
 
 export function setPromotionScore(resource: Resource, { name }: Node): Remedy {
-  const id = serviceName(resource);
+  const id = resourceName(resource);
   return {
     first: say("explain.if-newest", { node: name }),
     code: "set-promotion-score",

@@ -1,6 +1,6 @@
 /** Follows a cause through constraints and groups to the resource where the trouble begins. */
 
-import { lineage, serviceName } from "../forecast/mod.ts";
+import { lineage, resourceName } from "../forecast/mod.ts";
 import { clauses, english, type Message, say } from "../messages/mod.ts";
 import { type Node, primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
 import { obstaclesOf } from "./candidates.ts";
@@ -48,11 +48,11 @@ export function stemFromFailure(
 }
 
 function linksFrom({ resource: origin, through }: Root, asker: Resource, link: Message): Message[] {
-  const [resource, root] = [serviceName(asker), serviceName(origin)];
+  const [resource, root] = [resourceName(asker), resourceName(origin)];
   if (asker.parent?.group && asker.parent === origin.parent)
     return [say("explain.in-group", { resource, group: asker.parent.xml.id, root })];
   const own = say("explain.link", { resource, link });
-  const [next, ...between] = through.map(serviceName);
+  const [next, ...between] = through.map(resourceName);
   if (next === undefined) return [own];
   if (between.length === 0) return [say("explain.depends-on", { resource: next, root }), own];
   const names = between.slice(0, NAMED_MAX).map((name) => `'${name}'`);
@@ -132,7 +132,7 @@ class Tracer {
       const isFailure = own.some((cause) => cause.isFailure);
       return {
         resource,
-        text: say("explain.root", { resource: serviceName(resource), verdict, why: whyOf(own)! }),
+        text: say("explain.root", { resource: resourceName(resource), verdict, why: whyOf(own)! }),
         isFailure,
         through: [],
       };
@@ -169,7 +169,7 @@ class Tracer {
     const isFailure = found.some(({ root }) => root.isFailure);
     return {
       resource,
-      text: say("explain.root-nowhere", { resource: serviceName(resource), reasons }),
+      text: say("explain.root-nowhere", { resource: resourceName(resource), reasons }),
       isFailure,
       through: [],
     };
@@ -193,12 +193,12 @@ export function restartCause(working: WorkingSet, resource: Resource): Message |
     for (const other of met) {
       const text = ownChange(working, other);
       const link = say("explain.ordered-after", {
-        resource: serviceName(resource),
+        resource: resourceName(resource),
         first: next.xml.id,
       });
       const depends = primitivesOf(next).includes(other)
         ? []
-        : [say("explain.depends-on", { resource: next.xml.id, root: serviceName(other) })];
+        : [say("explain.depends-on", { resource: next.xml.id, root: resourceName(other) })];
       if (text !== null) return say("list", { items: [text, ...depends, link] });
       for (const part of requiring(other).flatMap(primitivesOf)) met.add(part);
     }
@@ -209,7 +209,7 @@ export function restartCause(working: WorkingSet, resource: Resource): Message |
 /** What makes a resource start or change its role on its own account. */
 function ownChange(working: WorkingSet, resource: Resource): Message | null {
   const { activeOn, assignedTo, actions, currentRole, nextRole } = resource;
-  const name = serviceName(resource);
+  const name = resourceName(resource);
   if (resource.failed)
     return withFailure(say("explain.has-failed", { resource: name }), working, resource);
   if (assignedTo === null) return null;

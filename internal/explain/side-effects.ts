@@ -1,6 +1,6 @@
 /** What following a piece of advice would do to the services that run. Each effect is a clause such as "web would stop". */
 
-import { type ForecastStep, placementOf, serviceName } from "../forecast/mod.ts";
+import { type ForecastStep, placementOf, resourceName } from "../forecast/mod.ts";
 import { english, type Message, say } from "../messages/mod.ts";
 import { primitivesOf, type WorkingSet } from "../scheduler/mod.ts";
 
@@ -12,10 +12,10 @@ function named(names: readonly string[]): Message | readonly string[] {
 }
 
 /** Nobody notices the move of a fence device. */
-function servicesIn(working: WorkingSet): ReturnType<typeof placementOf> {
+function runningIn(working: WorkingSet): ReturnType<typeof placementOf> {
   const placement = placementOf(working);
   for (const each of working.resources.flatMap(primitivesOf))
-    if (each.cls === "stonith") placement.delete(serviceName(each));
+    if (each.cls === "stonith") placement.delete(resourceName(each));
   return placement;
 }
 
@@ -27,7 +27,7 @@ export function interruptions(
 ): Message[] {
   const later = placementOf(after);
   const byResource = Map.groupBy(steps, ({ resource }) => resource);
-  const fates = [...servicesIn(before).values()].flatMap(({ resource, nodes }) => {
+  const fates = [...runningIn(before).values()].flatMap(({ resource, nodes }) => {
     const where = (...actions: string[]): string[] =>
       nodes.filter((node) =>
         byResource

@@ -2,7 +2,7 @@
 
 import { parametersOn } from "../crm-output/mod.ts";
 import { type Node, primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
-import { serviceName } from "./placement.ts";
+import { resourceName } from "./placement.ts";
 import type { ForecastStep } from "./types.ts";
 
 /** A sentence for each service with a location rule that goes by an agent which these steps touch. */
@@ -12,7 +12,7 @@ export function* attributeDoubts(
   steps: readonly ForecastStep[],
 ): Iterable<string> {
   const primitives = [...before.resources, ...after.resources].flatMap(primitivesOf);
-  const byName = Map.groupBy(primitives, serviceName);
+  const byName = Map.groupBy(primitives, resourceName);
   for (const step of steps) {
     const [versions, node] = [byName.get(step.resource ?? ""), after.nodesByName.get(step.node)];
     if (step.anyway || versions === undefined || !node?.online || node.standby) continue;
@@ -28,7 +28,7 @@ export function awaitedSetter(working: WorkingSet, node: Node, attribute: string
   if (node.attribute(attribute) != null) return null;
   const primitives = working.resources.flatMap(primitivesOf);
   const setter = primitives.find((each) => attributeOf(each, node) === attribute);
-  return setter === undefined ? null : serviceName(setter);
+  return setter === undefined ? null : resourceName(setter);
 }
 
 /** Those that the agents which run on a node have yet to set. */
@@ -59,7 +59,7 @@ function attributeOf(resource: Resource, node: Node): string | null {
     case "ethmonitor":
       return parameter("name") ?? `ethmonitor-${parameter("interface")}`;
     case "attribute":
-      return parameter("name") ?? `opa-${serviceName(resource)}`;
+      return parameter("name") ?? `opa-${resourceName(resource)}`;
     default:
       return null;
   }

@@ -39,7 +39,7 @@ import {
   hasFailures,
   setTransient,
 } from "./node-states.ts";
-import { primitivesNamed, serviceName } from "./placement.ts";
+import { primitivesNamed, resourceName } from "./placement.ts";
 import { type PartitionVotes, usualVotes, withExpected, withMember } from "./quorum.ts";
 import { asNamedOn, handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
 import { type OrderedAction, taskOf, upToAbort, walkGraph } from "./walk.ts";
@@ -226,7 +226,7 @@ export class ClusterCopy {
       node === undefined ? each.online : each.name === node,
     )) {
       for (const part of [...new Set(tops)].flatMap(primitivesOf)) {
-        this.clearFailures({ resource: serviceName(part), node: name });
+        this.clearFailures({ resource: resourceName(part), node: name });
         this.forgetHistory(name, part.nameInHistory);
       }
     }

@@ -1,5 +1,5 @@
 import { fromEpoch, statesOf } from "../cib/mod.ts";
-import { isZero, servicesOf } from "../controller/mod.ts";
+import { activeIn, isZero } from "../controller/mod.ts";
 import { canBeFenced, othersCanFence, watchdogLimitMs } from "../fencer/mod.ts";
 import type { Node, ScheduleOptions, WorkingSet } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -26,7 +26,7 @@ export function membersCanFence(
 ): boolean {
   const members = statesOf(cib)
     .filter((state) => !isZero(state.get("crmd")))
-    .map((state) => ({ node: state.get("uname") ?? "", running: servicesOf(state) }));
+    .map((state) => ({ node: state.get("uname") ?? "", running: activeIn(state) }));
   const now = fromEpoch(Math.floor(time.nowMs / 1000), time.localOffset ?? 0);
   return canBeFenced(cib, node, members, now, action);
 }
@@ -57,7 +57,7 @@ function isReached({ cib, nodes, now }: WorkingSet, target: string): boolean {
     .map(({ name, online }) => ({
       node: name,
       online,
-      running: statesOf(cib, name).flatMap(servicesOf),
+      running: statesOf(cib, name).flatMap(activeIn),
     }));
   return othersCanFence(cib, target, members, now);
 }

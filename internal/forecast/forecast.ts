@@ -5,7 +5,7 @@ import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
 import { isLost, underWayDoubts, watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
-import { placementOf, serviceName } from "./placement.ts";
+import { placementOf, resourceName } from "./placement.ts";
 import { replicationWarnings } from "./replication.ts";
 import {
   forgottenWarnings,
@@ -108,7 +108,7 @@ function* unknowns(
   yield* returnDoubts(copy.original, atRest);
   yield* underWayDoubts(copy.original, atRest);
   const promotable = atRest.resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
-  const scored = new Set(promotable.map(serviceName));
+  const scored = new Set(promotable.map(resourceName));
   const failed = new Set(copy.original.failedOps.map(({ xml }) => xml.parent?.id));
   for (const { node } of steps.filter(({ action, anyway }) => anyway && action === "fence"))
     yield `Whether ${node} can be fenced: the recovery of its resources waits for that.`;

@@ -11,7 +11,7 @@ import {
   Ties,
   type WorkingSet,
 } from "../scheduler/mod.ts";
-import { serviceName } from "./placement.ts";
+import { resourceName } from "./placement.ts";
 
 /** An operation that has begun only now holds nothing up for long. */
 const SLOW_S = 2;
@@ -79,7 +79,7 @@ function heldUpByNode({ actions }: WorkingSet, slow: SlowOperation[]): HoldUp | 
 }
 
 function holdUp({ resource, task, node }: SlowOperation, ties: Tie[] | null): HoldUp {
-  return { resource: serviceName(resource), task, node: node.name, ties };
+  return { resource: resourceName(resource), task, node: node.name, ties };
 }
 
 function isDueChange({ resource, task, isDue }: Action): boolean {

@@ -1,6 +1,6 @@
 import { withoutInstance } from "../base/mod.ts";
 import { statesOf } from "../cib/mod.ts";
-import { type GraphAction, servicesOf } from "../controller/mod.ts";
+import { activeIn, type GraphAction } from "../controller/mod.ts";
 import { SILENCE_MS } from "../health/mod.ts";
 import {
   type Action,
@@ -10,7 +10,7 @@ import {
   Ties,
   type WorkingSet,
 } from "../scheduler/mod.ts";
-import { liveNodes, serviceName } from "./placement.ts";
+import { liveNodes, resourceName } from "./placement.ts";
 import type { Duration, ForecastOutage, ForecastStep } from "./types.ts";
 import { type OrderedAction, taskOf } from "./walk.ts";
 
@@ -101,7 +101,7 @@ export class Journal {
       const [task, resource, node] = [taskOf(action), owner?.resource ?? null, action.node ?? ""];
       let steps = [...new Set(before.flatMap((each) => each.steps))];
       if (action.kind !== "pseudo_event" && TOLD.test(task)) {
-        steps = [this.#step(task, resource && serviceName(resource), node, steps)];
+        steps = [this.#step(task, resource && resourceName(resource), node, steps)];
         if (task === "migrate_from") migrated.add(resource);
         if (resource !== null && !migrated.has(resource) && !idle.has(action.id)) {
           this.#operate(task, resource, node, start, end);
@@ -169,7 +169,7 @@ export class Journal {
     const comes = task === "start" || task === "promote";
     const twins = ofRole || resource.failed ? [] : liveNodes(resource).map(({ name }) => name);
     this.#turns.push({
-      resource: serviceName(resource),
+      resource: resourceName(resource),
       part: ofRole ? "promoted" : whole,
       node,
       comes,
@@ -189,7 +189,7 @@ export function idleDemotions({ actions, cib }: WorkingSet): Set<number> {
       return false;
     const isPromotedOn = ({ name }: Node): boolean =>
       statesOf(cib, name)
-        .flatMap(servicesOf)
+        .flatMap(activeIn)
         .includes(`${withoutInstance(resource.id)} (promoted)`);
     return !isPromotedOn(node) && resource.activeOn.some(isPromotedOn);
   });

@@ -6,7 +6,7 @@ export { awaitsFencing, isLost, membersCanFence, reachWarnings } from "./fencing
 export { forecastOf } from "./forecast.ts";
 export { forcedBootstrap } from "./galera.ts";
 export { type HoldUp, holdUpMessage, holdUps } from "./held-up.ts";
-export { type NodeServices, servicesOn } from "./node-services.ts";
+export { type NodeResources, resourcesOn } from "./node-resources.ts";
 export { transientPair } from "./node-states.ts";
 export { findOrderLoop, type OrderLoop, ordersBetween } from "./order-loop.ts";
 export { pairsOf, setNodePair, setPair } from "./pairs.ts";
@@ -15,7 +15,7 @@ export {
   liveNodes,
   placementOf,
   primitivesNamed,
-  serviceName,
+  resourceName,
   stoppedSince,
 } from "./placement.ts";
 export {
@@ -26,8 +26,8 @@ export {
 } from "./postgresql.ts";
 export type { MissingQuorum, PartitionVotes } from "./quorum.ts";
 export { DRBD_IN_SYNC, replicasOf, replicationWarnings } from "./replication.ts";
-export { primitivesMeant, servicesLost } from "./services-lost.ts";
-export { doubledBy, forgottenServices } from "./shutdowns.ts";
+export { primitivesMeant, resourcesLost } from "./resources-lost.ts";
+export { doubledBy, forgottenResources } from "./shutdowns.ts";
 export { type Supposition, suppose } from "./suppose.ts";
 export { forecastParagraphs, paragraph } from "./text.ts";
 export { type KnownSbdTimeouts, type Timers, timersOf } from "./timing.ts";

@@ -8,7 +8,7 @@ export function lineage(resource: Resource): Resource[] {
 }
 
 /** The name that lasts: the numbers of anonymous instances change from one decision to the next. */
-export function serviceName(resource: Resource): string {
+export function resourceName(resource: Resource): string {
   return resource.unique ? resource.id : withoutInstance(resource.id);
 }
 
@@ -21,7 +21,7 @@ export function liveNodes(resource: Resource): Node[] {
 export function placementOf(working: WorkingSet): Map<string, Placement> {
   const all = new Map<string, Placement>();
   for (const primitive of working.resources.flatMap(primitivesOf)) {
-    const resource = serviceName(primitive);
+    const resource = resourceName(primitive);
     const nodes = liveNodes(primitive).map(({ name }) => name);
     if (primitive.orphan && nodes.length === 0) continue;
     const entry = all.get(resource) ?? { resource, nodes: [], promoted: [] };

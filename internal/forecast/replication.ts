@@ -14,7 +14,7 @@ import {
   type WorkingSet,
 } from "../scheduler/mod.ts";
 import { awaitedMembers } from "./galera.ts";
-import { liveNodes, serviceName } from "./placement.ts";
+import { liveNodes, resourceName } from "./placement.ts";
 import { type Hindrance, measuredStandby, ownWord } from "./postgresql.ts";
 import type { ForecastStep } from "./types.ts";
 import { type ForecastWarning, warning } from "./warnings.ts";
@@ -158,7 +158,7 @@ export function replicasOf(working: WorkingSet, instances: readonly Resource[]):
     const read = hasPrimary ? agent?.read : agent?.readWithoutPrimary;
     const properties = working.cib.first("configuration")?.first("crm_config");
     const reading = read?.({
-      id: serviceName(instance),
+      id: resourceName(instance),
       failedAgoS: working.nowSeconds - failCount(instance, node).last,
       attribute: (name) => node.attributes.get(name) ?? host.attributes.get(name),
       attributeOn: (other, name) => working.nodesByName.get(other)?.attributes.get(name),
@@ -192,7 +192,7 @@ function staleReplicas(working: WorkingSet): (Replica & { resource: string })[] 
   const promotable = working.resources
     .flatMap(primitivesOf)
     .filter((each) => each.top().promotable);
-  return [...Map.groupBy(promotable, serviceName)].flatMap(([resource, instances]) =>
+  return [...Map.groupBy(promotable, resourceName)].flatMap(([resource, instances]) =>
     replicasOf(working, instances).flatMap((each) =>
       each.state === "behind" ? { ...each, resource } : [],
     ),

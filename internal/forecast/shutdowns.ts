@@ -1,11 +1,11 @@
 /** What comes of resources that a node does not stop when it shuts down or goes on standby. */
 import { withoutInstance } from "../base/mod.ts";
 import { statesOf } from "../cib/mod.ts";
-import { servicesOf } from "../controller/mod.ts";
+import { activeIn } from "../controller/mod.ts";
 import type { Node, Resource, WorkingSet } from "../scheduler/mod.ts";
 import type { ClusterCopy } from "./cluster-copy.ts";
 import { awaitsFencing, isLost } from "./fencing.ts";
-import { primitivesNamed, serviceName } from "./placement.ts";
+import { primitivesNamed, resourceName } from "./placement.ts";
 import type { ForecastStep } from "./types.ts";
 import { type ForecastWarning, warning } from "./warnings.ts";
 
@@ -33,7 +33,7 @@ export interface Forgotten {
 }
 
 /** Without fencing, the scheduler does not read the history of a node that is offline. */
-export function forgottenServices(working: WorkingSet): Forgotten[] {
+export function forgottenResources(working: WorkingSet): Forgotten[] {
   return working.nodes
     .filter(
       ({ historyUnpacked, isRemote, expectedUp }) => !historyUnpacked && !isRemote && !expectedUp,
@@ -43,7 +43,7 @@ export function forgottenServices(working: WorkingSet): Forgotten[] {
 
 function lastKnownOn(working: WorkingSet, { name: node }: Node): Forgotten[] {
   return statesOf(working.cib, node)
-    .flatMap(servicesOf)
+    .flatMap(activeIn)
     .filter((service) => mayRunOnlyOnce(working, service))
     .map((service) => ({ service, node }));
 }
@@ -77,7 +77,7 @@ export function* forgottenWarnings(
   atRest: WorkingSet,
   steps: readonly ForecastStep[],
 ): Iterable<ForecastWarning> {
-  const forgotten = forgottenServices(atRest);
+  const forgotten = forgottenResources(atRest);
   const leaving = forgotten.filter(({ node }) => before.nodesByName.get(node)?.online);
   for (const [node, left] of Map.groupBy(leaving, (each) => each.node)) {
     const names = left.map(({ service }) => service);
@@ -159,5 +159,5 @@ function hasLeft({ online, active }: Node): boolean {
 }
 
 function activeNames({ active }: Node): string[] {
-  return active.map(serviceName).sort();
+  return active.map(resourceName).sort();
 }

@@ -1,13 +1,13 @@
 import { CRM_FEATURE_SET, isQuorumExclusive, isTrue } from "../base/mod.ts";
 import { propertiesOf, statesOf } from "../cib/mod.ts";
 import {
+  activeIn,
   type ClusterNode,
   findNodeState,
   keepLocks,
   overwrittenMembers,
   renumberChanges,
   restoredStates,
-  servicesOf,
   staleAttributes,
 } from "../controller/mod.ts";
 import { SBD_DISK_COUNT } from "../fencer/mod.ts";
@@ -246,7 +246,7 @@ export class Membership {
   historyArrived(name: string): void {
     if (!this.#untold.delete(name)) return;
     const [state] = statesOf(this.#parts.cib, name);
-    if (state !== undefined && servicesOf(state).length > 0) this.#recordSnapshot();
+    if (state !== undefined && activeIn(state).length > 0) this.#recordSnapshot();
   }
 
   agreed(fresh: boolean, replaced: boolean): void {

@@ -10,8 +10,8 @@ import {
   firstOf,
   isInStandby,
   objections,
+  runningIn,
   type Snapshot,
-  servicesIn,
   unknownAmong,
 } from "../work/mod.ts";
 import type { Settings } from "./run.ts";
@@ -57,7 +57,7 @@ export function planOf(
     ...turns.map(
       ({ node, moves }, at) => `  ${at + 1}. ${node}: ${moves.join("; ") || "no service moves"}`,
     ),
-    ...paragraph("The plan cannot know:", [...doubtsOf(now, servicesIn(now))]),
+    ...paragraph("The plan cannot know:", [...doubtsOf(now, runningIn(now))]),
     ...locking.map(
       ({ id }) =>
         `Warning: ${id} does not start on a former primary until its data are copied anew. The run stops there unless your script does that; see 'muster help operate'.`,

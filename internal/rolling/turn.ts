@@ -1,6 +1,6 @@
 /** What a node does when it is its turn. */
 import { printable } from "../base/mod.ts";
-import { placementOf, servicesLost, setNodePair } from "../forecast/mod.ts";
+import { placementOf, resourcesLost, setNodePair } from "../forecast/mod.ts";
 import type { Facts } from "../status/mod.ts";
 import {
   doubtsOf,
@@ -143,7 +143,7 @@ class Turn {
         instances.some((each) => each.node === node),
       );
       if (left !== undefined) return `${left.id} still runs on ${node}`;
-      const lost = servicesLost(start.working, placementOf(now.working), expendable);
+      const lost = resourcesLost(start.working, placementOf(now.working), expendable);
       return lost.length > 0
         ? `no other node has taken over ${lost.join(", ")}`
         : (firstOf(watch.unproved(now.working, machine.elapsedMs())) ?? this.#refusal(now, "stop"));

@@ -103,11 +103,11 @@ export function lossesOf(all: Line[]): Loss[] {
     ...loss,
     reset: sbdCause(loss, all),
     remote: remotes.has(loss.node),
-    services: servicesOf(loss, lines),
+    services: lostWith(loss, lines),
   }));
 }
 
-function servicesOf(loss: Loss, lines: Line[]): string[] {
+function lostWith(loss: Loss, lines: Line[]): string[] {
   const told = around(lines, loss).find((line) => nodeOf(line, "lost-services") === loss.node);
   return is(told, "lost-services") ? told.event.services : [];
 }

@@ -13,7 +13,7 @@ import {
 import { type Message, say } from "../messages/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { isInStandby, type Snapshot, servicesIn } from "./snapshot.ts";
+import { isInStandby, runningIn, type Snapshot } from "./snapshot.ts";
 
 export interface Absence {
   forecast: Forecast;
@@ -50,7 +50,7 @@ export function whyLastReplica(
   after: WorkingSet,
   expendable: readonly string[],
 ): Message | null {
-  const needed = servicesIn(now, expendable);
+  const needed = runningIn(now, expendable);
   const alone = [...placementOf(after).values()].filter(
     ({ resource, nodes, promoted }) =>
       nodes.length === 1 && promoted.length === 1 && needed.includes(withoutInstance(resource)),

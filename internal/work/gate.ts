@@ -10,7 +10,7 @@ import {
   type Forecast,
   placementOf,
   primitivesNamed,
-  servicesLost,
+  resourcesLost,
   warningMessage,
 } from "../forecast/mod.ts";
 import { joined, type Message, say } from "../messages/mod.ts";
@@ -24,7 +24,7 @@ import {
 } from "../status/mod.ts";
 import { type Absence, absenceOf, whyLastReplica } from "./absence.ts";
 import { messageOf } from "./recovery.ts";
-import { isUp, type Snapshot, servicesIn } from "./snapshot.ts";
+import { isUp, runningIn, type Snapshot } from "./snapshot.ts";
 
 export interface Step {
   /**
@@ -86,7 +86,7 @@ export function* objections(
   which: "refusals" | "warnings" | "questions" = "refusals",
 ): Generator<Message> {
   const { kind, node = "", forecast = null, expendable = [] } = step;
-  const { resources = servicesIn(now, expendable) } = step;
+  const { resources = runningIn(now, expendable) } = step;
   let known: Absence | undefined;
   const absence = (): Absence => (known ??= absenceOf(now, node, kind === "fence"));
   for (const [objection, refusals, warnings = [], questions = []] of OBJECTIONS) {
@@ -153,7 +153,7 @@ function needed({ facts, kind, node, absence }: Question): Message | null {
 }
 
 function noOtherPlace({ working, node, expendable, absence }: Question): Message | null {
-  const lost = servicesLost(working, placementOf(absence().after), expendable);
+  const lost = resourcesLost(working, placementOf(absence().after), expendable);
   return lost.length === 0 ? null : say("work.no-place", { node, lost });
 }
 
@@ -163,7 +163,7 @@ function noOtherPlace({ working, node, expendable, absence }: Question): Message
  */
 function noHealthyPlace(question: Question): Message | null {
   const { facts, kind, node, expendable } = question;
-  const needed = servicesIn(question, expendable);
+  const needed = runningIn(question, expendable);
   const targets = targetsOf(question);
   for (const { id, checks = [] } of facts.resources.filter(({ id }) => needed.includes(id))) {
     const there = checks.filter((each) => targets.includes(each.node));
@@ -210,7 +210,7 @@ function takesDown({ working, cib, forecast, expendable }: Question): Message | 
   if (forecast === null) return null;
   const after = new Map(forecast.placement.map((each) => [each.resource, each]));
   const ending = forecast.outages.flatMap(({ resource, to }) => (to === null ? resource : []));
-  const ids = servicesLost(working, after, expendable)
+  const ids = resourcesLost(working, after, expendable)
     .map((name) => name.split(" ")[0]!)
     .filter((id) => ending.includes(id))
     .flatMap((id) => primitivesNamed(working, id).flatMap((each) => [each.xml.id, each.top().id]));

@@ -17,7 +17,7 @@ import {
   Overview,
   serves,
 } from "../status/mod.ts";
-import { isInStandby, isUp, type Snapshot, servicesIn } from "./snapshot.ts";
+import { isInStandby, isUp, runningIn, type Snapshot } from "./snapshot.ts";
 import { type Site, until, untilChecked } from "./until.ts";
 
 /**
@@ -98,7 +98,7 @@ export async function harmSince(
   if (judged.ok) return null;
   const isServing = ({ facts }: Snapshot, id: string): boolean =>
     facts.resources.some((each) => each.id === id && each.serving);
-  const served = servicesIn(before).filter((id) => isServing(before, id));
+  const served = runningIn(before).filter((id) => isServing(before, id));
   const lacksService = (now: Snapshot): string | null =>
     served.every((id) => isServing(now, id)) ? null : judged.error;
   return { why: judged.error, hasFailed: !(await until(site, lacksService, { withinMs: 0 })).ok };

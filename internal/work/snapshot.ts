@@ -35,7 +35,7 @@ export function isInStandby({ nodes }: Facts, node: string): boolean {
  * The ids of the primitives that run, without fence devices and without the resources or tags
  * `except`.
  */
-export function servicesIn({ facts, working }: Snapshot, except: readonly string[] = []): string[] {
+export function runningIn({ facts, working }: Snapshot, except: readonly string[] = []): string[] {
   const spared = primitivesMeant(working, except).map(({ xml }) => xml.id);
   return facts.resources.flatMap(({ id, agent, instances }) =>
     agent.startsWith("stonith:") || spared.includes(id) || instances.length === 0 ? [] : id,

@@ -5,8 +5,8 @@ import { historiesOf, statesOf } from "../../cib/mod.ts";
 import { asMessage, type Message, nameList, say } from "../../messages/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf, namesOf, outliers } from "../cluster.ts";
+import type { Primitive } from "../primitives.ts";
 import { gist, refusalsIn } from "../refusals.ts";
-import type { Service } from "../services.ts";
 import type { Check } from "../types.ts";
 import { SECOND_COPY_CHECKS } from "./second-copies.ts";
 
@@ -23,14 +23,14 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     *find(cluster) {
       const probed = probeProblems(cluster);
       for (const [agent, users] of byAgent(cluster)) {
-        const places = users.flatMap((service) =>
-          service.possible.flatMap((node) => {
+        const places = users.flatMap((primitive) =>
+          primitive.possible.flatMap((node) => {
             const problem =
               cluster.agents.get(node.name)?.[agent]?.problem ??
-              (service.activeOn.includes(node)
+              (primitive.activeOn.includes(node)
                 ? undefined
-                : probed.get(`${node.name} ${service.id}`));
-            return problem === undefined ? [] : { id: service.id, node: node.name, problem };
+                : probed.get(`${node.name} ${primitive.id}`));
+            return problem === undefined ? [] : { id: primitive.id, node: node.name, problem };
           }),
         );
         if (places.length === 0) continue;
@@ -144,9 +144,9 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     title: "a resource that needs more capacity than a node has",
     basis: "computed",
     severity: "warning",
-    *find({ working, services }) {
+    *find({ working, primitives }) {
       if (working.config.placementStrategy === "default") return;
-      for (const { id, wanted, resource, possible } of services) {
+      for (const { id, wanted, resource, possible } of primitives) {
         const lacks = (node: Node): string[] =>
           [...resource.utilization]
             .filter(([name, need]) => Number(need) > Number(node.utilization.get(name) ?? 0))
@@ -171,8 +171,8 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     title: "utilization that the placement strategy ignores",
     basis: "computed",
     severity: "warning",
-    *find({ working, services, members }) {
-      const resources = idsOf(services.filter(({ resource }) => resource.utilization.size > 0));
+    *find({ working, primitives, members }) {
+      const resources = idsOf(primitives.filter(({ resource }) => resource.utilization.size > 0));
       const isMeant = resources.length > 0 && members.some((node) => node.utilization.size > 0);
       if (!isMeant || working.config.placementStrategy !== "default") return;
       yield {
@@ -184,9 +184,9 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
   },
 ];
 
-function byAgent({ services }: Cluster): Map<string, Service[]> {
+function byAgent({ primitives }: Cluster): Map<string, Primitive[]> {
   return Map.groupBy(
-    services.filter(({ wanted, resource }) => wanted && !resource.isConnection),
+    primitives.filter(({ wanted, resource }) => wanted && !resource.isConnection),
     ({ agent }) => agent,
   );
 }

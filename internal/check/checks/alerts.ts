@@ -71,7 +71,7 @@ export const ALERT_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "warning",
     trait: "unnoticed",
-    *find({ working, services, reports }) {
+    *find({ working, primitives, reports }) {
       const hosts = mailHosts(working);
       const addresses = [
         ...hosts.flatMap((host) => host ?? []),
@@ -80,11 +80,11 @@ export const ALERT_CHECKS: readonly Check<Cluster>[] = [
       const isLocal = hosts.includes(null) || addresses.some(isLoopback);
       const units = isLocal ? reports.flatMap(({ mailUnits = [] }) => mailUnits) : [];
       const resources = idsOf(
-        services.filter((service) => {
-          const ip = addressOf(service.resource.xml)?.ip;
+        primitives.filter((primitive) => {
+          const ip = addressOf(primitive.resource.xml)?.ip;
           return ip
             ? addresses.includes(canonicalAddress(ip))
-            : isAmongUnits(unitsOf(service), units);
+            : isAmongUnits(unitsOf(primitive), units);
         }),
       );
       if (resources.length > 0)

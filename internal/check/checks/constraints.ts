@@ -11,8 +11,8 @@ import {
   type WorkingSet,
 } from "../../scheduler/mod.ts";
 import type { Cluster } from "../cluster.ts";
+import { isAddress, isStorage } from "../primitives.ts";
 import { reaches } from "../relations.ts";
-import { isAddress, isStorage } from "../services.ts";
 import type { Check, Found } from "../types.ts";
 
 export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
@@ -21,14 +21,14 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
     title: "a floating address that nothing ties to a service",
     basis: "guessed",
     severity: "notice",
-    *find({ services, working }) {
+    *find({ primitives, working }) {
       const tied = new Set(
         working.colocations.flatMap(({ dependent, primary }) => [
           dependent.top(true),
           primary.top(true),
         ]),
       );
-      const candidates = services.filter(
+      const candidates = primitives.filter(
         ({ wanted, resource }) =>
           wanted &&
           !isAddress(resource) &&
@@ -41,10 +41,10 @@ export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
           (location) =>
             location.get("rsc") === id &&
             [...location.descendants("expression")].some((each) =>
-              candidates.some((service) => each.get("attribute") === `${service.id}-reader`),
+              candidates.some((primitive) => each.get("attribute") === `${primitive.id}-reader`),
             ),
         );
-      for (const { id, wanted, resource } of candidates.length === 0 ? [] : services) {
+      for (const { id, wanted, resource } of candidates.length === 0 ? [] : primitives) {
         if (!wanted || !isAddress(resource) || resource.parent !== null || tied.has(resource))
           continue;
         if (isForReaders(id)) continue;

@@ -5,8 +5,8 @@ import { lineage } from "../../forecast/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import { Discovery, primitivesOf, type Resource, Role } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf } from "../cluster.ts";
+import { isAddress, isStorage, type Primitive } from "../primitives.ts";
 import { idsIn, parametersOf, pathUses } from "../relations.ts";
-import { isAddress, isStorage, type Service } from "../services.ts";
 import type { Check } from "../types.ts";
 
 export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
@@ -16,7 +16,7 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
     basis: "guessed",
     severity: "notice",
     *find(cluster) {
-      const apart = [...pathUses(cluster.services), ...orderedAfterStorage(cluster)].filter(
+      const apart = [...pathUses(cluster.primitives), ...orderedAfterStorage(cluster)].filter(
         ({ user, providers }) =>
           user.wanted &&
           providers.length > 0 &&
@@ -38,8 +38,8 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
     title: "a resource that may start before the storage that its parameters name",
     basis: "guessed",
     severity: "notice",
-    *find({ services, relations }) {
-      const early = pathUses(services).filter(
+    *find({ primitives, relations }) {
+      const early = pathUses(primitives).filter(
         ({ user, providers }) =>
           user.wanted &&
           providers.length > 0 &&
@@ -110,8 +110,8 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
     title: "a node that may run no service, and is still probed for them",
     basis: "guessed",
     severity: "notice",
-    *find({ members, services, agents }) {
-      const all = services.filter(
+    *find({ members, primitives, agents }) {
+      const all = primitives.filter(
         ({ resource }) => !resource.fenceDevice && resource.provider !== "pacemaker",
       );
       for (const node of members) {
@@ -147,10 +147,10 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
 
 /** Lustre's targets and the clients of a file server use storage over the network. */
 function* orderedAfterStorage({
-  services,
+  primitives,
   relations,
-}: Cluster): Generator<{ user: Service; providers: Service[] }> {
-  const byId = new Map(services.map((service) => [service.id, service]));
+}: Cluster): Generator<{ user: Primitive; providers: Primitive[] }> {
+  const byId = new Map(primitives.map((primitive) => [primitive.id, primitive]));
   for (const { first, later, isMandatory } of relations.orders) {
     const [storage, user] = [[...idsIn(first)].at(-1), [...idsIn(later)][0]].map((id) =>
       byId.get(id ?? ""),

@@ -9,7 +9,7 @@ import { schedule } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import { type Simulated, unfitPlaces } from "../failures.ts";
-import { allPrimariesOf, type Service } from "../services.ts";
+import { allPrimariesOf, type Primitive } from "../primitives.ts";
 import type { Check, Found } from "../types.ts";
 
 /** One failure of a cluster. */
@@ -35,7 +35,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
         (id) => !belongsTo(cluster, id, subject) && !needsUnmanaged(cluster, id),
       );
       if (lost.length === 0 || cluster.working.config.maintenanceMode) return;
-      const lostTops = cluster.services
+      const lostTops = cluster.primitives
         .filter(({ id }) => lost.includes(id))
         .map(({ resource }) => resource.top().id);
       const unfit = unfitPlaces(cluster).filter(({ resource }) =>
@@ -120,11 +120,11 @@ function severityOfLoss({ members }: Cluster): "critical" | "warning" {
 
 /** Why the first of the lost services would stay down, and what would let it start. */
 function explained(
-  { working, services, options }: Cluster,
+  { working, primitives, options }: Cluster,
   after: Element | null,
   { subject, lost }: Simulated["failure"],
 ): Partial<Found> {
-  if (after === null || working.nodes.length * services.length > MOST_EXPLAINED_PLACES) return {};
+  if (after === null || working.nodes.length * primitives.length > MOST_EXPLAINED_PLACES) return {};
   const decided = schedule(after, { ...options, explain: true, rules: "muster" });
   const diagnosis = diagnoseLoss(decided.working, lost[0]!, subject);
   if (diagnosis === null) return {};
@@ -142,7 +142,7 @@ function explained(
   const isOfData = unpromoted.some(({ code }) =>
     ["promotion-banned", "no-promotion-score", "promotion-score"].includes(code),
   );
-  const places = services.find(({ id }) => id === withoutInstance(lost[0]!))?.possible ?? [];
+  const places = primitives.find(({ id }) => id === withoutInstance(lost[0]!))?.possible ?? [];
   const allow = places.every(({ online }) => online) ? "allow-elsewhere" : "bring-back";
   return {
     detail,
@@ -153,9 +153,9 @@ function explained(
 }
 
 /** Whether a service, or one that it needs, is in maintenance or unmanaged. */
-function needsUnmanaged({ state, services, relations }: Cluster, name: string): boolean {
+function needsUnmanaged({ state, primitives, relations }: Cluster, name: string): boolean {
   const id = withoutInstance(name);
-  const resource = services.find((each) => each.id === id)?.resource;
+  const resource = primitives.find((each) => each.id === id)?.resource;
   const primaries = resource ? allPrimariesOf(resource).map(({ xml }) => xml.id) : [];
   return state.resources.some(
     (each) =>
@@ -168,24 +168,24 @@ function needsUnmanaged({ state, services, relations }: Cluster, name: string): 
  * either another node has its counterpart, or the others do not even probe it. A single ban may
  * just have been forgotten. An instance of a unique clone is one too, if the limits of the clone leave it no other place.
  */
-function belongsTo({ services, working }: Cluster, id: string, node: string): boolean {
+function belongsTo({ primitives, working }: Cluster, id: string, node: string): boolean {
   const locations =
     working.cib.first("configuration")?.first("constraints")?.elements("rsc_location") ?? [];
-  const own = ({ resource }: Service): Element[] =>
+  const own = ({ resource }: Primitive): Element[] =>
     locations.filter((each) => lineage(resource).some(({ xml }) => xml.id === each.get("rsc")));
-  const homeOf = (each: Service): string | undefined =>
+  const homeOf = (each: Primitive): string | undefined =>
     each.possible.length === 1 && own(each).length > 0 && !own(each).some(isMoveOrBan)
       ? each.possible[0]?.name
       : undefined;
-  const service = services.find((each) => each.id === withoutInstance(id));
-  if (service === undefined) return false;
-  const { clone, unique } = service.resource.top();
-  const others = service.possible.length - 1;
+  const primitive = primitives.find((each) => each.id === withoutInstance(id));
+  if (primitive === undefined) return false;
+  const { clone, unique } = primitive.resource.top();
+  const others = primitive.possible.length - 1;
   if (clone) return unique && others > 0 && clone.max > clone.nodeMax * others;
-  if (homeOf(service) !== node) return false;
+  if (homeOf(primitive) !== node) return false;
   return (
-    own(service).some((each) => (each.get("resource-discovery") ?? "always") !== "always") ||
-    services.some((each) => each.agent === service.agent && (homeOf(each) ?? node) !== node)
+    own(primitive).some((each) => (each.get("resource-discovery") ?? "always") !== "always") ||
+    primitives.some((each) => each.agent === primitive.agent && (homeOf(each) ?? node) !== node)
   );
 }
 

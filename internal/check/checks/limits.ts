@@ -6,7 +6,7 @@ import { type Message, nameList, say } from "../../messages/mod.ts";
 import { isSbdAgent } from "../../sbd/mod.ts";
 import { actionMeta, configuredOps, primitivesOf, type Resource } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf, namesOf, usesNetwork } from "../cluster.ts";
-import type { Service } from "../services.ts";
+import type { Primitive } from "../primitives.ts";
 import type { Check, Found } from "../types.ts";
 import { unitsOf } from "../units.ts";
 
@@ -84,10 +84,10 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
       each(
         cluster,
         (id) => say("unit-after-cluster.text", { id }),
-        (service) =>
-          service.resource.cls === "systemd" &&
+        (primitive) =>
+          primitive.resource.cls === "systemd" &&
           cluster.reports.some(({ units }) =>
-            units[unitsOf(service)[0] ?? ""]?.after.some((name) =>
+            units[unitsOf(primitive)[0] ?? ""]?.after.some((name) =>
               /^(pacemaker\.service|multi-user\.target)$/.test(name),
             ),
           ),
@@ -115,11 +115,11 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
     basis: "computed",
     severity: "warning",
     limit: 47,
-    *find({ working, services }) {
+    *find({ working, primitives }) {
       const pairs =
         working.cib.first("configuration")?.first("op_defaults")?.descendants("nvpair") ?? [];
       const value = pairs.find((pair) => pair.get("name") === "on-fail")?.get("value");
-      const isPromotable = services.some(({ resource }) => resource.top().promotable);
+      const isPromotable = primitives.some(({ resource }) => resource.top().promotable);
       if (
         !value ||
         value === "restart" ||
@@ -266,12 +266,12 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
 
 /** A finding for each resource that is meant to run and passes the test. */
 function each(
-  { services }: Cluster,
+  { primitives }: Cluster,
   text: (id: string) => Message,
-  test: (service: Service) => boolean,
+  test: (primitive: Primitive) => boolean,
 ): Found[] {
-  return services
-    .filter((service) => service.wanted && test(service))
+  return primitives
+    .filter((primitive) => primitive.wanted && test(primitive))
     .map(({ id }) => ({ subject: id, resources: [id], text: text(id) }));
 }
 

@@ -2,7 +2,7 @@
 import { nameList, say } from "../../messages/mod.ts";
 import { type Cluster, namesOf, outliers } from "../cluster.ts";
 import { type Need, needKey, needsOf } from "../needs.ts";
-import { allPrimariesOf, isStorage, type Service } from "../services.ts";
+import { allPrimariesOf, isStorage, type Primitive } from "../primitives.ts";
 import type { Check } from "../types.ts";
 
 export const NEED_CHECKS: readonly Check<Cluster>[] = [
@@ -12,19 +12,19 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
     basis: "guessed",
     severity: "notice",
     *find(cluster) {
-      const told = new Set<Service>();
-      for (const { service, need, answers } of answered(cluster)) {
+      const told = new Set<Primitive>();
+      for (const { primitive, need, answers } of answered(cluster)) {
         const nodes = answers.filter(({ value }) => value === null).map(({ node }) => node);
         // A resource that runs without it does not need it.
         if (
           nodes.length === 0 ||
           nodes.length === answers.length ||
-          service.activeOn.some(({ name }) => nodes.includes(name)) ||
-          told.has(service)
+          primitive.activeOn.some(({ name }) => nodes.includes(name)) ||
+          told.has(primitive)
         )
           continue;
-        told.add(service);
-        const { id } = service;
+        told.add(primitive);
+        const { id } = primitive;
         yield {
           subject: id,
           nodes,
@@ -45,7 +45,7 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
     severity: "notice",
     *find(cluster) {
       for (const {
-        service: { id, resource },
+        primitive: { id, resource },
         need,
         answers,
       } of answered(cluster)) {
@@ -88,19 +88,19 @@ export const NEED_CHECKS: readonly Check<Cluster>[] = [
 ];
 
 /** Each need, with the answers of the nodes on which its resource may run. */
-function* answered({ services, reports }: Cluster): Generator<{
-  service: Service;
+function* answered({ primitives, reports }: Cluster): Generator<{
+  primitive: Primitive;
   need: Need;
   answers: { node: string; value: string | null }[];
 }> {
-  for (const need of reports.length < 2 ? [] : needsOf(services)) {
-    const service = services.find(({ id }) => id === need.resource)!;
+  for (const need of reports.length < 2 ? [] : needsOf(primitives)) {
+    const primitive = primitives.find(({ id }) => id === need.resource)!;
     const answers = reports.flatMap(({ node, needs }) => {
       const value = needs?.[needKey(need)];
-      return value === undefined || !namesOf(service.possible).includes(node)
+      return value === undefined || !namesOf(primitive.possible).includes(node)
         ? []
         : { node, value };
     });
-    if (service.wanted) yield { service, need, answers };
+    if (primitive.wanted) yield { primitive, need, answers };
   }
 }

@@ -363,6 +363,6 @@ function shortName(name: string): string {
   return name.toLowerCase().split(".")[0]!;
 }
 
-function usesPaf({ services }: Cluster): boolean {
-  return services.some(({ wanted, resource }) => wanted && resource.type === "pgsqlms");
+function usesPaf({ primitives }: Cluster): boolean {
+  return primitives.some(({ wanted, resource }) => wanted && resource.type === "pgsqlms");
 }

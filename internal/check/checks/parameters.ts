@@ -3,8 +3,8 @@ import { claimOf, knownAgent } from "../../cib/mod.ts";
 import { type FenceDevice, inStaticList, isBoardAgent, portOf } from "../../fencer/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import { type Cluster, idsOf, namesOf } from "../cluster.ts";
+import { isAddress, type Primitive } from "../primitives.ts";
 import { parametersOf } from "../relations.ts";
-import { isAddress, type Service } from "../services.ts";
 import type { Check } from "../types.ts";
 
 /** Intel AMT can share the address of its host. */
@@ -47,21 +47,21 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
     title: "a floating address or a fence device with a node's own address",
     basis: "computed",
     severity: "critical",
-    *find({ services, conf, reports }) {
+    *find({ primitives, conf, reports }) {
       const written = conf?.nodes.flatMap(({ addresses }) => [...addresses.values()]) ?? [];
       const own = written
         .flatMap((name) => [name, ...(reports[0]?.addresses[name] ?? [])])
         .filter((each) => !each.startsWith("127."));
-      for (const service of services.filter(
+      for (const primitive of primitives.filter(
         ({ resource }) =>
           isAddress(resource) || (isBoardAgent(resource.type) && !AMT_AGENT.test(resource.type)),
       )) {
-        const address = addressIn(parametersOf(service));
-        if (service.wanted && own.includes(address))
+        const address = addressIn(parametersOf(primitive));
+        if (primitive.wanted && own.includes(address))
           yield {
-            subject: service.id,
-            resources: [service.id],
-            text: say("address-of-node.text", { id: service.id, address }),
+            subject: primitive.id,
+            resources: [primitive.id],
+            text: say("address-of-node.text", { id: primitive.id, address }),
           };
       }
     },
@@ -71,9 +71,9 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
     title: "one address, device or unit under two resources",
     basis: "guessed",
     severity: "notice",
-    *find({ services }) {
+    *find({ primitives }) {
       for (const [claim, twins] of Map.groupBy(
-        services.filter(({ wanted }) => wanted),
+        primitives.filter(({ wanted }) => wanted),
         ({ resource }) => claimOf(resource.xml),
       )) {
         // Each node may have a device or a unit of its own by that name.
@@ -99,14 +99,14 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
     title: "a clone of an address or a file system that only one node may have",
     basis: "guessed",
     severity: "notice",
-    find: ({ services }) =>
-      services
+    find: ({ primitives }) =>
+      primitives
         .filter(
-          (service) =>
-            service.wanted &&
-            (service.resource.top().clone?.max ?? 1) > 1 &&
-            service.possible.length > 1 &&
-            isForOneNode(service),
+          (primitive) =>
+            primitive.wanted &&
+            (primitive.resource.top().clone?.max ?? 1) > 1 &&
+            primitive.possible.length > 1 &&
+            isForOneNode(primitive),
         )
         .map(({ id }) => ({
           subject: id,
@@ -119,8 +119,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
     title: "a replicated resource whose agent needs `notify=true`",
     basis: "guessed",
     severity: "notice",
-    find: ({ services }) =>
-      services
+    find: ({ primitives }) =>
+      primitives
         .filter(
           ({ wanted, resource }) =>
             wanted &&
@@ -141,20 +141,20 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
     title: "a database whose list of nodes lacks one on which it may run",
     basis: "guessed",
     severity: "notice",
-    *find({ services }) {
-      for (const service of services.filter(
+    *find({ primitives }) {
+      for (const primitive of primitives.filter(
         ({ wanted, resource }) => wanted && resource.top().promotable,
       )) {
-        const parameters = parametersOf(service);
+        const parameters = parametersOf(primitive);
         const parameter = ["cluster_host_map", "wsrep_cluster_address", "node_list"].find(
           (name) => parameters[name],
         );
         if (parameter === undefined) continue;
         const listed = parameters[parameter]!.toLowerCase().split(/[\s,;:/?]+/);
-        const nodes = namesOf(service.possible).filter(
+        const nodes = namesOf(primitive.possible).filter(
           (name) => !listed.includes(name.toLowerCase()),
         );
-        const { id } = service;
+        const { id } = primitive;
         if (nodes.length > 0)
           yield {
             subject: id,
@@ -185,9 +185,9 @@ function plugsOf(device: FenceDevice, node: string): string[] {
     : plugs.split(",").map((plug) => `${place} ${plug}`);
 }
 
-function isForOneNode(service: Service): boolean {
-  const { resource } = service;
-  const { fstype = "", options = "", nic, vg_access_mode } = parametersOf(service);
+function isForOneNode(primitive: Primitive): boolean {
+  const { resource } = primitive;
+  const { fstype = "", options = "", nic, vg_access_mode } = parametersOf(primitive);
   if (isAddress(resource)) return !resource.unique && nic !== "lo";
   if (resource.type === "LVM-activate")
     return vg_access_mode === "system_id" || vg_access_mode === "tagging";
@@ -195,6 +195,6 @@ function isForOneNode(service: Service): boolean {
     resource.type === "Filesystem" &&
     LOCAL_FILE_SYSTEM.test(fstype) &&
     !/\b(ro|bind)\b/.test(options) &&
-    !("force_clones" in parametersOf(service))
+    !("force_clones" in parametersOf(primitive))
   );
 }

@@ -5,7 +5,7 @@ import { joined, nameList, say } from "../../messages/mod.ts";
 import { failCount, type Node } from "../../scheduler/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Simulator } from "../failures.ts";
-import type { Service } from "../services.ts";
+import type { Primitive } from "../primitives.ts";
 import type { Check } from "../types.ts";
 
 export interface RecoveryInput {
@@ -42,7 +42,7 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
               step.action === "start" && step.resource === stop.resource && step.node === stop.node,
           );
         const stops = steps.filter(
-          ({ action, resource }) => action === "stop" && simulator.isService(resource ?? ""),
+          ({ action, resource }) => action === "stop" && simulator.isApplication(resource ?? ""),
         );
         if (
           stops.length === 0 ||
@@ -53,7 +53,7 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
         )
           continue;
         const resources = [...new Set(stops.map(({ resource }) => resource!))];
-        const clone = cluster.services
+        const clone = cluster.primitives
           .map(({ id, resource }) => ({ id, top: resource.top() }))
           .find(({ id, top }) => resources.includes(id) && top.clone?.interleave === false)?.top;
         return yield {
@@ -70,11 +70,11 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
     basis: "computed",
     severity: "warning",
     *find({ cluster, simulator }) {
-      const { members, services, working } = cluster;
+      const { members, primitives, working } = cluster;
       // Tickets and the attributes of remote nodes come from outside.
       if (
         working.nodes.some((node) => !node.online || node.isRemote) ||
-        services.some(({ resource }) => !resource.managed)
+        primitives.some(({ resource }) => !resource.managed)
       )
         return;
       const copy = simulator.copy();
@@ -96,10 +96,10 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
     basis: "computed",
     severity: "warning",
     *find({ cluster, simulator }) {
-      const { services, working, members } = cluster;
+      const { primitives, working, members } = cluster;
       if (members.some(({ available }) => !available)) return;
       // Below its threshold, a resource is restarted where it is.
-      const mustLeave = ({ resource, activeOn }: Service): boolean =>
+      const mustLeave = ({ resource, activeOn }: Primitive): boolean =>
         resource.managed &&
         resource.migrationThreshold > 0 &&
         resource.failureTimeoutMs === 0 &&
@@ -109,7 +109,7 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
             resource.migrationThreshold,
         );
       const byTop = Map.groupBy(
-        services.filter((each) => simulator.isService(each.id) && mustLeave(each)),
+        primitives.filter((each) => simulator.isApplication(each.id) && mustLeave(each)),
         ({ resource }) => resource.top(),
       );
       const suspects = [...byTop.values()]
@@ -130,10 +130,10 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
   },
 ];
 
-function affordable<T>({ working, services }: Cluster, all: T[]): T[] {
+function affordable<T>({ working, primitives }: Cluster, all: T[]): T[] {
   return all.slice(
     0,
-    Math.max(1, MOST_SIMULATED_PLACES / (working.nodes.length * services.length)),
+    Math.max(1, MOST_SIMULATED_PLACES / (working.nodes.length * primitives.length)),
   );
 }
 

@@ -3,8 +3,8 @@
 import { shell } from "../../base/mod.ts";
 import { nameList, say } from "../../messages/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
+import { allPrimariesOf, type Primitive } from "../primitives.ts";
 import type { Starter, Unit } from "../report.ts";
-import { allPrimariesOf, type Service } from "../services.ts";
 import type { Check, Found } from "../types.ts";
 import { isRunAsUnit, unitsOf } from "../units.ts";
 
@@ -14,7 +14,7 @@ const QUADLET = /\.(container|pod|kube)$/;
 interface Use extends Unit {
   unit: string;
   node: string;
-  service: Service;
+  primitive: Primitive;
 }
 
 export const SECOND_COPY_CHECKS: readonly Check<Cluster>[] = [
@@ -63,7 +63,7 @@ export const SECOND_COPY_CHECKS: readonly Check<Cluster>[] = [
     severity: "warning",
     *find(cluster) {
       const repeating = usesOf(cluster).filter(
-        ({ runsAtStart, service }) => runsAtStart && !service.resource.top().isClone,
+        ({ runsAtStart, primitive }) => runsAtStart && !primitive.resource.top().isClone,
       );
       for (const uses of byUnit(repeating)) {
         const { unit, runsAtStart = "" } = uses[0]!;
@@ -77,14 +77,14 @@ export const SECOND_COPY_CHECKS: readonly Check<Cluster>[] = [
   },
 ];
 
-function usesOf({ services, reports }: Cluster): Use[] {
-  return services.flatMap((service) =>
+function usesOf({ primitives, reports }: Cluster): Use[] {
+  return primitives.flatMap((primitive) =>
     reports
-      .filter(({ node }) => namesOf(service.possible).includes(node))
+      .filter(({ node }) => namesOf(primitive.possible).includes(node))
       .flatMap(({ node, units }) =>
-        unitsOf(service).flatMap((name) => {
+        unitsOf(primitive).flatMap((name) => {
           const state = units[name];
-          return state ? { ...state, unit: state.aliasOf ?? name, node, service } : [];
+          return state ? { ...state, unit: state.aliasOf ?? name, node, primitive } : [];
         }),
       ),
   );
@@ -104,21 +104,25 @@ function isBootTarget({ unit, resourceUnit }: Starter): boolean {
 }
 
 /** A resource's unit may want another resource's, if the cluster runs that one on the same node anyway. */
-function isHarmless({ services }: Cluster, { service }: Use, { resourceUnit }: Starter): boolean {
-  if (resourceUnit === null || !isRunAsUnit(service)) return false;
-  const needs = (one: Service, other: Service): boolean =>
+function isHarmless(
+  { primitives }: Cluster,
+  { primitive }: Use,
+  { resourceUnit }: Starter,
+): boolean {
+  if (resourceUnit === null || !isRunAsUnit(primitive)) return false;
+  const needs = (one: Primitive, other: Primitive): boolean =>
     allPrimariesOf(one.resource).some(({ xml }) => xml === other.resource.xml);
   return (
-    service.resource.top().isClone ||
-    services
+    primitive.resource.top().isClone ||
+    primitives
       .filter((each) => unitsOf(each).includes(resourceUnit))
-      .every((each) => needs(each, service) || needs(service, each))
+      .every((each) => needs(each, primitive) || needs(primitive, each))
   );
 }
 
 /** A masked unit cannot be started at all, so that suits only one which neither the cluster nor a `Requires=` needs. */
-function remedy({ unit, service }: Use, starters: Starter[]): Partial<Found> {
-  if (!isRunAsUnit(service) && starters.every(({ by }) => by === "Wants" || by === "Triggers"))
+function remedy({ unit, primitive }: Use, starters: Starter[]): Partial<Found> {
+  if (!isRunAsUnit(primitive) && starters.every(({ by }) => by === "Wants" || by === "Triggers"))
     return { fix: shell`systemctl mask ${unit}` };
   const { unit: starter, by } = starters[0]!;
   // Without this mode, the stop of a socket would take along a running service that requires it.
@@ -136,7 +140,7 @@ function about(uses: Use[]): {
 } {
   const { unit } = uses[0]!;
   const nodes = [...new Set(uses.map(({ node }) => node))];
-  const resources = [...new Set(uses.map(({ service }) => service.id))];
+  const resources = [...new Set(uses.map(({ primitive }) => primitive.id))];
   return {
     found: { subject: unit, nodes, resources },
     values: { unit, nodes: nameList(nodes), resources: nameList(resources) },

@@ -78,7 +78,7 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "notice",
     *find(cluster) {
-      for (const { id } of cluster.services) {
+      for (const { id } of cluster.primitives) {
         const reports = [...reportsOn(cluster, id).values()];
         const paths = [...new Set(reports.flatMap(({ leftOut }) => leftOut))].slice(0, MOST_FILES);
         const about = { subject: id, resources: [id] };

@@ -16,7 +16,7 @@ import {
 import { monitorAddition } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { type Cluster, idsOf, namesOf, nounFor } from "../cluster.ts";
-import type { Service } from "../services.ts";
+import type { Primitive } from "../primitives.ts";
 import { seconds } from "../text.ts";
 import type { Check } from "../types.ts";
 import { unitsOf } from "../units.ts";
@@ -96,18 +96,18 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     severity: "warning",
     trait: "unnoticed",
     *find(cluster) {
-      for (const service of cluster.services.filter(lacksMonitor)) {
-        const { id, agent, resource } = service;
-        const { interval, timeout } = advised(cluster, service, "monitor");
+      for (const primitive of cluster.primitives.filter(lacksMonitor)) {
+        const { id, agent, resource } = primitive;
+        const { interval, timeout } = advised(cluster, primitive, "monitor");
         const words = [`interval=${interval}`, ...(timeout ? [`timeout=${timeout}`] : [])];
         yield {
           subject: id,
           resources: [id],
           text: say("no-monitor.text", { service: id }),
           ...(interval
-            ? { command: [nounFor(service), "op", "add", id, "monitor", ...words] }
+            ? { command: [nounFor(primitive), "op", "add", id, "monitor", ...words] }
             : {
-                fix: shell`pcs ${nounFor(service)} describe ${resource.fenceDevice ? resource.type : agent}`,
+                fix: shell`pcs ${nounFor(primitive)} describe ${resource.fenceDevice ? resource.type : agent}`,
               }),
         };
       }
@@ -119,14 +119,14 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     basis: "computed",
     severity: "warning",
     trait: "unnoticed",
-    *find({ services, state }) {
+    *find({ primitives, state }) {
       // While it is promoted, the overview says so.
       const told = idsOf(
         state.resources.filter(({ unwatchedAs }) => unwatchedAs?.includes("promoted")),
       );
-      for (const service of services) {
-        const { id, wanted, resource } = service;
-        const roles = monitorRoles(service);
+      for (const primitive of primitives) {
+        const { id, wanted, resource } = primitive;
+        const roles = monitorRoles(primitive);
         if (!wanted || !resource.top().promotable || told.includes(id)) continue;
         if (roles.length === 0 || roles.includes(Role.promoted)) continue;
         yield {
@@ -144,10 +144,10 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "warning",
     trait: "unnoticed",
-    *find({ services, reports }) {
-      for (const service of services) {
-        const { id, resource, activeOn } = service;
-        const [unit] = resource.cls === "ocf" ? [] : unitsOf(service);
+    *find({ primitives, reports }) {
+      for (const primitive of primitives) {
+        const { id, resource, activeOn } = primitive;
+        const [unit] = resource.cls === "ocf" ? [] : unitsOf(primitive);
         const hasExited = reports.some(
           ({ node, units }) => unit && units[unit]?.hasExited && namesOf(activeOn).includes(node),
         );
@@ -168,15 +168,15 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "warning",
     trait: "incidental",
-    *find({ working, services }) {
+    *find({ working, primitives }) {
       const results = statesOf(working.cib)
         .flatMap((state) => historiesOf(state))
         .flatMap((history) => history.elements("lrm_rsc_op"))
         .filter((op) => op.get("op-status") === "0" && Number(op.get("exec-time")) > 500)
         .sort((a, b) => Number(b.get("exec-time")) - Number(a.get("exec-time")));
       const byResource = Map.groupBy(results, (op) => op.parent!.id.replace(/:\d+$/, ""));
-      for (const service of services) {
-        const { id, resource } = service;
+      for (const primitive of primitives) {
+        const { id, resource } = primitive;
         for (const result of byResource.get(id) ?? []) {
           const [task, intervalMs] = [
             result.get("operation") ?? "",
@@ -197,7 +197,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
               took: seconds(tookMs),
               timeout: seconds(timeoutMs),
             }),
-            command: withTimeout(service, task, op, 3 * Math.ceil(tookMs / 1000)),
+            command: withTimeout(primitive, task, op, 3 * Math.ceil(tookMs / 1000)),
           };
           break;
         }
@@ -210,18 +210,18 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     basis: "computed",
     severity: "warning",
     *find(cluster) {
-      for (const service of cluster.services) {
-        const { id, resource } = service;
+      for (const primitive of cluster.primitives) {
+        const { id, resource } = primitive;
         const op = configuredOp(resource, "stop", 0, false);
-        const timeoutMs = stopTimeoutMs(cluster.working, service);
+        const timeoutMs = stopTimeoutMs(cluster.working, primitive);
         if (timeoutMs >= SHORTEST_STOP_MS) continue;
-        const advisedMs = parseDurationMs(advised(cluster, service, "stop").timeout ?? "") ?? 0;
+        const advisedMs = parseDurationMs(advised(cluster, primitive, "stop").timeout ?? "") ?? 0;
         yield {
           subject: id,
           resources: [id],
           text: say("stop-timeout-short.text", { id, timeout: seconds(timeoutMs) }),
           command: withTimeout(
-            service,
+            primitive,
             "stop",
             op,
             advisedMs < SHORTEST_STOP_MS ? 60 : Math.ceil(advisedMs / 1000),
@@ -271,19 +271,19 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
 ];
 
 /** The resources that are meant to run, without fence devices and connections. */
-function applications({ services }: Cluster): Service[] {
-  return services.filter(
+function applications({ primitives }: Cluster): Primitive[] {
+  return primitives.filter(
     ({ wanted, resource }) => wanted && !resource.fenceDevice && !resource.isConnection,
   );
 }
 
-export function needsAdvice(working: WorkingSet, service: Service): boolean {
-  return lacksMonitor(service) || stopTimeoutMs(working, service) < SHORTEST_STOP_MS;
+export function needsAdvice(working: WorkingSet, primitive: Primitive): boolean {
+  return lacksMonitor(primitive) || stopTimeoutMs(working, primitive) < SHORTEST_STOP_MS;
 }
 
 function advised(
   { reports }: Cluster,
-  { agent }: Service,
+  { agent }: Primitive,
   task: string,
 ): { interval?: string | null; timeout?: string | null } {
   return (
@@ -291,17 +291,17 @@ function advised(
   );
 }
 
-function stopTimeoutMs(working: WorkingSet, { resource }: Service): number {
+function stopTimeoutMs(working: WorkingSet, { resource }: Primitive): number {
   const op = configuredOp(resource, "stop", 0, false);
   return Number(actionMeta(working, resource, null, "stop", 0, op).get("timeout"));
 }
 
-function lacksMonitor(service: Service): boolean {
-  return service.wanted && monitorRoles(service).length === 0;
+function lacksMonitor(primitive: Primitive): boolean {
+  return primitive.wanted && monitorRoles(primitive).length === 0;
 }
 
 /** A monitor that is disabled counts: the overview reports that. */
-function monitorRoles({ resource }: Service): Role[] {
+function monitorRoles({ resource }: Primitive): Role[] {
   return configuredOps(resource)
     .filter(({ name, intervalMs }) => name === "monitor" && intervalMs > 0)
     .map(({ xml }) => parseRole(xml.get("role")));
@@ -309,7 +309,7 @@ function monitorRoles({ resource }: Service): Role[] {
 
 /** pcs replaces the whole operation, so the command repeats its other settings. */
 function withTimeout(
-  service: Service,
+  primitive: Primitive,
   task: string,
   op: Element | null,
   timeoutS: number,
@@ -317,5 +317,5 @@ function withTimeout(
   const kept = [...(op?.entries() ?? [])]
     .filter(([name]) => !["id", "name", "timeout"].includes(name))
     .map((pair) => pair.join("="));
-  return [nounFor(service), "update", service.id, "op", task, ...kept, `timeout=${timeoutS}s`];
+  return [nounFor(primitive), "update", primitive.id, "op", task, ...kept, `timeout=${timeoutS}s`];
 }

@@ -151,18 +151,18 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "notice",
     *find(cluster) {
-      const { reports, services } = cluster;
+      const { reports, primitives } = cluster;
       const leased = namesOf(watched(cluster).filter(hasLease));
-      for (const service of services.filter(({ resource }) => resource.cls !== "ocf"))
-        for (const unit of unitsOf(service)) {
+      for (const primitive of primitives.filter(({ resource }) => resource.cls !== "ocf"))
+        for (const unit of unitsOf(primitive)) {
           const nodes = reports
             .filter(({ node, units }) => leased.includes(node) && units[unit]?.sparesProcesses)
             .map(({ node }) => node);
           if (nodes.length > 0)
             yield {
-              subject: service.id,
+              subject: primitive.id,
               nodes,
-              resources: [service.id],
+              resources: [primitive.id],
               text: say("watchdog-unit-leaves-processes.text", { unit }),
               fix: shell`systemctl edit ${unit}`,
             };

@@ -9,7 +9,7 @@ import {
   clusterOf,
   DATA_CHECKS,
   dataWatchesOf,
-  dependentServices,
+  dependentResources,
   NO_MACHINE,
   runChecks,
   SERVICE_FILE_CHECKS,
@@ -108,7 +108,7 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
   const stopped = kind === "stopped" ? [finding("stopped", source.self, ["cluster", "start"])] : [];
   const state = { ...(live ?? cluster.state), acknowledged: [] };
   const { findings } = judge(state, [...stopped, ...ofFailures, ...lasting]);
-  const notValidated = survey === null ? [] : dependentServices(cluster.services);
+  const notValidated = survey === null ? [] : dependentResources(cluster.primitives);
   return {
     findings: wishes.triesAdvice ? await tried(cluster, findings) : findings,
     failures,
@@ -138,10 +138,10 @@ export async function findingsOfContent(ids: ReadonlySet<string>): Promise<Findi
   const source = mayCheck() && rootPrefix() === "" ? await liveSource() : null;
   if (!source?.ok) return [];
   const cluster = clusterOf(source.value);
-  const { working, services } = cluster;
+  const { working, primitives } = cluster;
   const watches = [
-    ...dataWatchesOf(working, services),
-    ...settingsPlanOf("", services, services).resources,
+    ...dataWatchesOf(working, primitives),
+    ...settingsPlanOf("", primitives, primitives).resources,
   ];
   if (!watches.some(({ resource }) => ids.has(resource))) return [];
   const survey = await surveyOf(source.value, cluster, TIMEOUT_MS.base, true);
@@ -159,8 +159,8 @@ export async function nodeFindings(): Promise<Finding[]> {
   return lastingFindings(withSurvey(cluster, survey));
 }
 
-function timeoutFor({ services }: Cluster): number {
-  return TIMEOUT_MS.base + TIMEOUT_MS.perResource * services.length;
+function timeoutFor({ primitives }: Cluster): number {
+  return TIMEOUT_MS.base + TIMEOUT_MS.perResource * primitives.length;
 }
 
 function lastingFindings(cluster: Cluster): Finding[] {

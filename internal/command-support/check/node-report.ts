@@ -63,9 +63,9 @@ export async function nodeReport(
   const answers = new GoodAnswers(working, node, reuses);
   const needs = lookUpNeeds(plan.needs, budgetMs);
   const advised = within(budgetMs, advisedBy(plan.advisers));
-  const files = { services: plan.services, read: filesBelow };
+  const files = { primitives: plan.primitives, read: filesBelow };
   const ofBroker = answers.faults("broker", async () => {
-    const running = await brokerDefinitions(plan.services, node, budgetMs);
+    const running = await brokerDefinitions(plan.primitives, node, budgetMs);
     return running === null ? null : runChecks(BROKER_CHECKS, { ...files, running });
   });
   const lookupMs = Math.max(SHORTEST_LOOKUP_MS, budgetMs);
@@ -112,7 +112,7 @@ export async function nodeReport(
     settings: await settings,
     missedBySync: stillMissed(working.nodes.filter(({ online }) => online).map(({ name }) => name)),
     localData: await data,
-    rivals: bootRivals(plan.services, filesBelow(BOOT_PATHS)),
+    rivals: bootRivals(plan.primitives, filesBelow(BOOT_PATHS)),
     volumes,
     devices,
     missingAlerts: plan.alerts.filter((path) => path.startsWith("/") && !isExecutable(path)),

@@ -31,11 +31,11 @@ export async function testConfigs(
 
 /** The users and rights of the RabbitMQ that the cluster runs on this node, as JSON. */
 export async function brokerDefinitions(
-  services: NodePlan["services"],
+  primitives: NodePlan["primitives"],
   node: string,
   timeoutMs: number,
 ): Promise<string | null> {
-  const runsHere = services
+  const runsHere = primitives
     .filter(isErasedBroker)
     .some(({ activeOn }) => activeOn.some(({ name }) => name === node));
   if (!runsHere || rootPrefix() !== "") return null;

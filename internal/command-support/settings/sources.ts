@@ -6,7 +6,7 @@ import {
   isLoopback,
   isRemoteMount,
   parseMounts,
-  type ServiceFiles,
+  type ResourceFiles,
   type SettingsPlan,
 } from "../../check/mod.ts";
 import { rootPrefix, textOrEmpty } from "../../host/os/mod.ts";
@@ -33,7 +33,7 @@ export function identityOf({ node, floating }: SettingsPlan): string[] {
 
 /** Throws if systemd does not answer, because half of the settings would pass for all. */
 export async function sourcesOf(
-  { units, isAgent, configured, named, listed }: ServiceFiles,
+  { units, isAgent, configured, named, listed }: ResourceFiles,
   { mounts }: SettingsPlan,
   packages: ReadonlyMap<string, Package>,
 ): Promise<Sources> {

@@ -21,7 +21,7 @@ export interface OwnSettings extends Collected {
 export class SyncError extends Error {}
 
 export async function ownSettings(
-  { services: all }: Cluster,
+  { primitives: all }: Cluster,
   service: Service,
   node: string,
 ): Promise<OwnSettings> {

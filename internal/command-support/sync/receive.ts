@@ -66,7 +66,7 @@ async function takeStep(
       return reloadUnits(write(await own(), request.offer, replacement));
     case "test": {
       const [broken] = await testConfigs(
-        settingsTestsOf(cluster.services, service.resources),
+        settingsTestsOf(cluster.primitives, service.resources),
         TEST_MS,
       );
       if (broken) throw new SyncError(`${broken.resource} refuses its settings: ${broken.reason}`);

@@ -1,7 +1,7 @@
 /** The resources that are down only because they depend on one that was disabled on purpose. */
 import type { LocalTime } from "../../base/mod.ts";
 import { ClusterCopy } from "../../forecast/mod.ts";
-import { curedIn, factsOf, servicesDown } from "../../status/mod.ts";
+import { curedIn, factsOf, resourcesDown } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 /** Their ids. They would run if all resources were enabled, and otherwise would not. */
@@ -16,6 +16,6 @@ export function heldBackByDisabled(cib: Element, time: LocalTime): string[] {
   for (const { id } of disabled) enabled.clearFailures({ resource: id });
   return curedIn(enabled, new ClusterCopy(cib, time, enabled.original), (copy) => {
     copy.settle();
-    return servicesDown(copy.cib, time).down;
+    return resourcesDown(copy.cib, time).down;
   });
 }

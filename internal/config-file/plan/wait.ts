@@ -3,7 +3,7 @@
 import { err, type LocalTime, ok, type Result, shell } from "../../base/mod.ts";
 import { localNow, type PcsEnvironment, touchedResources, waitCommand } from "../../pcs/mod.ts";
 import { unpackStatus } from "../../scheduler/mod.ts";
-import { type Facts, factsOf, ofChecks, servicesDown } from "../../status/mod.ts";
+import { type Facts, factsOf, ofChecks, resourcesDown } from "../../status/mod.ts";
 import { firstOf, type Runner, until, Watch } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { heldBackByDisabled } from "./held-back.ts";
@@ -78,7 +78,7 @@ function failed(cause: string, advice = "'pcs status' shows what the cluster is 
 }
 
 function outcomeIn(cib: Element, time: LocalTime, ids: ReadonlySet<string>, watch: Watch): Outcome {
-  const { down, awaitsAgent, working } = servicesDown(cib, time);
+  const { down, awaitsAgent, working } = resourcesDown(cib, time);
   const excused = down.length === 0 ? [] : heldBackByDisabled(cib, time);
   const listed = down.filter(({ id, parents, ofReplica }) => ids.has(ofReplica ? parents[0]! : id));
   const missing = listed.filter(({ id }) => !excused.includes(id));

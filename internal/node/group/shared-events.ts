@@ -8,11 +8,11 @@ import { execStatusText, exitText, withoutInstance } from "../../base/mod.ts";
 import { changeSummary } from "../../changes/mod.ts";
 import { cibVersion, formatVersion, OWN_PROBE, statesOf } from "../../cib/mod.ts";
 import {
+  activeIn,
   type HistoryResult,
   isZero,
   parseTransitionKey,
-  servicesOf,
-  soleServices,
+  soleResources,
 } from "../../controller/mod.ts";
 import { type ClusterEvent, type EventOf, isProbe } from "../../events/mod.ts";
 import { OpStatus } from "../../executor/mod.ts";
@@ -56,7 +56,7 @@ function clonedPrimitives(cib: Element): string[] {
 
 /** For a node that is lost: this node's records may have begun after those services did. */
 export function lostServices(cib: Element, node: string): ClusterEvent | null {
-  const services = soleServices(cib, node);
+  const services = soleResources(cib, node);
   return services.length === 0 ? null : { kind: "lost-services", node, services };
 }
 
@@ -90,7 +90,7 @@ function knownServices(state: Element): Set<string> {
     .filter((op) => op.get("operation") === "monitor" && op.get("interval") === "0")
     .filter((op) => Number(op.get("op-status")) === OpStatus.PENDING)
     .map(({ parent }) => withoutInstance(parent?.id ?? ""));
-  return new Set(servicesOf(state)).difference(new Set(probed));
+  return new Set(activeIn(state)).difference(new Set(probed));
 }
 
 /** A guest's state need not say whether it is connected. */

@@ -1,7 +1,7 @@
 /** Tells on standard error which services a real command takes down without naming them, and what failed while it waited. */
 
 import { otherJob } from "../../cib/mod.ts";
-import { ClusterCopy, placementOf, servicesLost } from "../../forecast/mod.ts";
+import { ClusterCopy, placementOf, resourcesLost } from "../../forecast/mod.ts";
 import { english } from "../../messages/mod.ts";
 import { failuresOf, failuresSince, failureText, replicasBehind } from "../../status/mod.ts";
 import { snapshotOf } from "../../work/mod.ts";
@@ -129,9 +129,9 @@ function warnOfLosses(
 ): void {
   if (context.options.has("--all")) return;
   const untouched = new ClusterCopy(before, after.options);
-  const lost = servicesLost(untouched.original, placementOf(after.settle()), named);
+  const lost = resourcesLost(untouched.original, placementOf(after.settle()), named);
   if (lost.length === 0) return;
-  const anyway = servicesLost(untouched.original, placementOf(untouched.settle()));
+  const anyway = resourcesLost(untouched.original, placementOf(untouched.settle()));
   const caused = lost.filter((name) => !anyway.includes(name));
   if (caused.length === 0) return;
   const more = caused.length > MOST_NAMED ? ` and ${caused.length - MOST_NAMED} more` : "";

@@ -67,7 +67,7 @@ async function waitForRest(context: PcsContext, names: string[], limitS: number)
     context.forgetCib();
     if (code !== ExitCode.TIMEOUT) return;
     const nodes = await occupancyOf(context, names);
-    if (nodes.every(({ connected, services }) => !connected && services.length === 0)) return;
+    if (nodes.every(({ connected, running }) => !connected && running.length === 0)) return;
   }
 }
 

@@ -1,11 +1,11 @@
 /** What the cluster does not stop on a remote node or guest is forgotten with it, and started a second time. */
-import type { NodeServices } from "../../forecast/mod.ts";
+import type { NodeResources } from "../../forecast/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { forceable } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 
-export interface Occupancy extends NodeServices {
+export interface Occupancy extends NodeResources {
   name: string;
   /** By its state, which outlasts a refresh. For the scheduler a connection that only tries to start counts too. */
   connected: boolean;
@@ -15,14 +15,14 @@ export async function occupancyOf(
   context: PcsContext,
   names: readonly string[],
 ): Promise<Occupancy[]> {
-  const { ClusterCopy, servicesOn } = await import("../../forecast/mod.ts");
+  const { ClusterCopy, resourcesOn } = await import("../../forecast/mod.ts");
   const { original } = new ClusterCopy(await context.cib(), localNow(context.env));
   return names.map((name) => {
     const node = original.nodesByName.get(name);
     return {
       name,
       connected: node?.reach === "connected" && !node.unclean && node.connection?.failed !== true,
-      ...servicesOn(original, node),
+      ...resourcesOn(original, node),
     };
   });
 }
@@ -52,8 +52,8 @@ export async function refuseStrandedResources(
     context,
     before.map(({ name }) => name),
   );
-  for (const [at, { name, services, unstoppable }] of after.entries()) {
-    const left = services.filter((id) => !before[at]!.unstoppable.includes(id));
+  for (const [at, { name, running, unstoppable }] of after.entries()) {
+    const left = running.filter((id) => !before[at]!.unstoppable.includes(id));
     if (left.length === 0) continue;
     const text = `${risk("has not stopped", left, name)} See 'pcs status' for the cause`;
     if (left.some((id) => unstoppable.includes(id))) context.report.error(text);

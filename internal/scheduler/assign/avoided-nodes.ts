@@ -122,12 +122,12 @@ export function affordableAvoidances(
   if (!ws.corrects.avoidedNodes || wantedAvoidances(ws).length === 0) return [];
   // Only an assigned input has its constraints read, and so knows which addresses go with a clone.
   const plain = assigned([]);
-  const [wanted, needed] = [wantedAvoidances(plain), servicesOf(plain)];
+  const [wanted, needed] = [wantedAvoidances(plain), placedIn(plain)];
   const kept: Avoidance[] = [];
   let trials = 0;
   const keep = (some: Avoidance[]): void => {
     if (trials++ >= MOST_TRIALS) return;
-    if (needed.isSubsetOf(servicesOf(assigned([...kept, ...some])))) kept.push(...some);
+    if (needed.isSubsetOf(placedIn(assigned([...kept, ...some])))) kept.push(...some);
     else if (some.length > 1) {
       keep(some.slice(0, some.length >> 1));
       keep(some.slice(some.length >> 1));
@@ -138,7 +138,7 @@ export function affordableAvoidances(
 }
 
 /** What has a node, and what is to be promoted. One instance stands for its whole clone. */
-function servicesOf(ws: WorkingSet): Set<string> {
+function placedIn(ws: WorkingSet): Set<string> {
   const placed = ws.resources.flatMap(primitivesOf).filter(({ assignedTo }) => assignedTo !== null);
   return new Set(
     placed.flatMap(({ probedId, nextRole }) =>

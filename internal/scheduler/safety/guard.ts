@@ -148,7 +148,7 @@ export function waitForUnreachableNodes(ws: WorkingSet): void {
         ({ probedId }) => probedId,
       ).values()) {
         const guest = ws.nodes.find(({ connection }) => connection?.launcher === alike[0]) ?? null;
-        const waiting = guest === null ? alike : [...alike, ...servicesOf(ws, guest)];
+        const waiting = guest === null ? alike : [...alike, ...resourcesIn(ws, guest)];
         for (const proof of proofsOf(ws, alike, node))
           for (const each of waiting) blockUntil(ws, proof, each, guest ?? node, surplus);
       }
@@ -167,7 +167,7 @@ function waitForDroppedReplica(ws: WorkingSet, container: Resource): void {
 }
 
 /** What runs on in a guest or replica whose machine is itself in doubt, and so counts as down. */
-function servicesOf(ws: WorkingSet, guest: Node): Resource[] {
+function resourcesIn(ws: WorkingSet, guest: Node): Resource[] {
   const active = new Set(guest.active.map(({ probedId }) => probedId));
   return ws.resources.flatMap((resource) => [
     ...unprobedParts(resource, guest),

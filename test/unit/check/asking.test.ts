@@ -69,8 +69,8 @@ test("no secret leaves the node in an agent's complaint", async () => {
 });
 
 test("a validation that fails is disproved by a run on that node, until it has passed there", async () => {
-  const { working, services } = clusterOf(inputOf({}));
-  const host = services.find(({ id }) => id === "web")!.activeOn[0]!.name;
+  const { working, primitives } = clusterOf(inputOf({}));
+  const host = primitives.find(({ id }) => id === "web")!.activeOn[0]!.name;
   const counts = async (code: number, inUse: boolean) => {
     put("/usr/lib/ocf/resource.d/shop/web", `#!/bin/sh\necho "no file $$" >&2; exit ${code}\n`);
     const validation = { resources: ["web"], agent: "ocf:shop:web", parameters: {}, inUse };

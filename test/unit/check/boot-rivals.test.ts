@@ -9,7 +9,7 @@ const resources = [
   typed("ip", "IPaddr2", "ip=192.0.2.1"),
   typed("nfs", "exportfs", "directory=/srv/data"),
 ].join("");
-const { services } = clusterOf(inputOf({ resources }));
+const { primitives } = clusterOf(inputOf({ resources }));
 
 test.each([
   ["/etc/fstab", "UUID=1 /srv/data/ xfs defaults 0 0", "fs"],
@@ -23,7 +23,7 @@ test.each([
   ["/etc/NetworkManager/system-connections/a", "address1=192.0.2.7/24,192.0.2.1", ""],
 ])("%s with %p", (path, text, rival) => {
   expect(
-    bootRivals(services, [{ path, text }])
+    bootRivals(primitives, [{ path, text }])
       .map(({ resource }) => resource)
       .join(),
   ).toBe(rival);

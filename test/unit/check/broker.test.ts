@@ -4,7 +4,7 @@ import { BROKER_CHECKS, clusterOf, runChecks } from "../../../internal/check/mod
 import { inputOf, typed } from "./cases.ts";
 
 const resources = typed("broker", "rabbitmq-cluster", "").replace('"test"', '"heartbeat"');
-const { services } = clusterOf(inputOf({ resources }));
+const { primitives } = clusterOf(inputOf({ resources }));
 
 const definitions = (hashes: Record<string, string>, vhost = "/") =>
   JSON.stringify({
@@ -25,7 +25,7 @@ function lost(files: Record<string, string>, running = definitions(USERS)) {
     Object.entries(files)
       .filter(([path]) => paths.some((each) => path.startsWith(each)))
       .map(([path, text]) => ({ path, text }));
-  const [found] = runChecks(BROKER_CHECKS, { services, read, running });
+  const [found] = runChecks(BROKER_CHECKS, { primitives, read, running });
   return found && [found.text.split(": ")[1], found.fix];
 }
 

@@ -172,8 +172,8 @@ test.each<[string, Case, string[][]]>([
     [],
   ],
 ])("what is looked at for %s", (_, given, mounted) => {
-  const { working, services } = clusterOf(inputOf(given));
-  expect(dataWatchesOf(working, services).map((watch) => watch.mounted)).toEqual(mounted);
+  const { working, primitives } = clusterOf(inputOf(given));
+  expect(dataWatchesOf(working, primitives).map((watch) => watch.mounted)).toEqual(mounted);
 });
 
 test("planned work does not move the service until its folder is acknowledged", () => {

@@ -4,8 +4,8 @@ import { bootRivals, checkCluster, clusterOf } from "../../../internal/check/mod
 import { needsOf } from "../../../internal/check/needs.ts";
 import { inputOf, typed } from "./cases.ts";
 
-const servicesOf = (resources: string) => clusterOf(inputOf({ resources })).services;
-const needed = (resources: string) => needsOf(servicesOf(resources)).map(({ name }) => name);
+const primitivesIn = (resources: string) => clusterOf(inputOf({ resources })).primitives;
+const needed = (resources: string) => needsOf(primitivesIn(resources)).map(({ name }) => name);
 
 test.each([
   ["nic", "eth0"],
@@ -43,7 +43,7 @@ test.each([
   ],
 ])("%s with %s and %s may be named in %s", (agent, usual, special, path, text) => {
   const rivals = (parameters: string) =>
-    bootRivals(servicesOf(typed("a", agent, parameters)), [{ path, text }]);
+    bootRivals(primitivesIn(typed("a", agent, parameters)), [{ path, text }]);
   expect(rivals(usual)).toHaveLength(1);
   expect(rivals(`${usual} ${special}`)).toEqual([]);
 });

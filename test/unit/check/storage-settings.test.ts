@@ -8,7 +8,7 @@ import { inputOf, typed } from "./cases.ts";
 const resources =
   typed("disk", "drbd", "drbd_resource=r0") +
   typed("nfs", "nfsserver", "nfs_shared_infodir=/srv/info").replace('"test"', '"heartbeat"');
-const { services } = clusterOf(inputOf({ resources }));
+const { primitives } = clusterOf(inputOf({ resources }));
 const RES = "/etc/drbd.d/r0.res";
 const POLICY =
   'disk { fencing resource-and-stonith; } handlers { fence-peer "/handler --timeout 9"; }';
@@ -38,7 +38,7 @@ test.each<[string, Record<string, string>]>([
       .filter(([path]) => paths.some((each) => path.startsWith(each)))
       .map(([path, text]) => ({ path, text }));
   expect(
-    runChecks(STORAGE_CHECKS, { services, read })
+    runChecks(STORAGE_CHECKS, { primitives, read })
       .map((each) => each.kind)
       .join(),
   ).toBe(kind);

@@ -6,7 +6,7 @@ import { lineage } from "../forecast/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import { primariesOf } from "../status/mod.ts";
 
-export interface Service {
+export interface Primitive {
   id: string;
   /** Such as `ocf:heartbeat:IPaddr2`. */
   agent: string;
@@ -20,13 +20,13 @@ export interface Service {
 }
 
 /** `working` must have its constraints unpacked. The parts of bundles are left out. */
-export function servicesOf(working: WorkingSet): Service[] {
-  const primitives = working.resources
+export function primitivesIn(working: WorkingSet): Primitive[] {
+  const all = working.resources
     .filter(({ isBundle, orphan }) => !isBundle && !orphan)
     .flatMap(primitivesOf)
     .filter(({ orphan }) => !orphan);
   const known = new Map<Resource, Node[]>();
-  return [...Map.groupBy(primitives, ({ xml }) => xml.id)].map(([id, instances]) => {
+  return [...Map.groupBy(all, ({ xml }) => xml.id)].map(([id, instances]) => {
     const resource = instances[0]!;
     const isLocal = resource.fenceDevice || resource.isConnection;
     return {

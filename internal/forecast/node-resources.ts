@@ -1,20 +1,20 @@
 import { type Node, primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
 
-export interface NodeServices {
-  services: string[];
+export interface NodeResources {
+  running: string[];
   /** Those of them that are unmanaged or blocked, or in a guest that is out of reach. */
   unstoppable: string[];
 }
 
 /** What may run on a remote node or guest, and in the replicas there: nothing while a guest's machine is off. */
-export function servicesOn({ resources }: WorkingSet, node: Node | undefined): NodeServices {
-  if (node === undefined || hostsOf(node)?.length === 0) return { services: [], unstoppable: [] };
+export function resourcesOn({ resources }: WorkingSet, node: Node | undefined): NodeResources {
+  if (node === undefined || hostsOf(node)?.length === 0) return { running: [], unstoppable: [] };
   const isThere = (place: Node): boolean =>
     place === node || (place.isBundle && hostsOf(place)!.includes(node));
   const active = resources.flatMap(primitivesOf).filter((each) => placesOf(each).some(isThere));
   const lost = node.isGuest && !node.online;
   return {
-    services: active.map(({ configId }) => configId),
+    running: active.map(({ configId }) => configId),
     unstoppable: active.filter(({ managed }) => lost || !managed).map(({ configId }) => configId),
   };
 }

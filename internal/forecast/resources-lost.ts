@@ -1,13 +1,13 @@
-/** Which services a planned step takes down. */
+/** Which resources a planned step takes down. */
 import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
-import { placementOf, primitivesNamed, serviceName, stoppedSince } from "./placement.ts";
+import { placementOf, primitivesNamed, resourceName, stoppedSince } from "./placement.ts";
 import type { Placement } from "./types.ts";
 
 /**
- * The services that run or are promoted in `before`, and on no node in `placement`. `intended` are the ids of
+ * The resources that run or are promoted in `before`, and on no node in `placement`. `intended` are the ids of
  * resources or tags that may go down. Fence devices do not count, nor does one of a bundle's several replicas.
  */
-export function servicesLost(
+export function resourcesLost(
   before: WorkingSet,
   placement: ReadonlyMap<string, Placement>,
   intended: readonly string[] = [],
@@ -16,13 +16,13 @@ export function servicesLost(
   const hasRunningTwin = (part: Resource): boolean =>
     part.parent?.xml.name === "bundle" &&
     primitivesOf(part.top()).some(
-      (each) => each.type === part.type && placement.get(serviceName(each))?.nodes.length,
+      (each) => each.type === part.type && placement.get(resourceName(each))?.nodes.length,
     );
   const spare = before.resources
     .flatMap(primitivesOf)
     .filter((each) => each.cls === "stonith" || each.orphan || hasRunningTwin(each));
   const counted = placementOf(before);
-  for (const each of [...named, ...spare]) counted.delete(serviceName(each));
+  for (const each of [...named, ...spare]) counted.delete(resourceName(each));
   return stoppedSince(counted.values(), placement);
 }
 

@@ -4,15 +4,15 @@ import type { Element } from "../xml/mod.ts";
 import { showsStopped } from "./left-running.ts";
 
 /** What runs on this node and on no other, by the history: `web`, or `db (promoted)` for that role. */
-export function soleServices(cib: Element, node: string): string[] {
+export function soleResources(cib: Element, node: string): string[] {
   const states = statesOf(cib);
   const own = states.filter((state) => state.get("uname") === node);
-  const elsewhere = new Set(states.filter((state) => !own.includes(state)).flatMap(servicesOf));
-  return [...new Set(own.flatMap(servicesOf)).difference(elsewhere)];
+  const elsewhere = new Set(states.filter((state) => !own.includes(state)).flatMap(activeIn));
+  return [...new Set(own.flatMap(activeIn)).difference(elsewhere)];
 }
 
 /** What runs on a node by its history, named in the same way. */
-export function servicesOf(state: Element): string[] {
+export function activeIn(state: Element): string[] {
   return (state.first("lrm")?.descendants("lrm_resource") ?? []).flatMap((history) => {
     const last = lastOperation(history);
     if (last === undefined || showsStopped(last)) return [];

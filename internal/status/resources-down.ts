@@ -8,7 +8,7 @@ import { factsOf } from "./facts.ts";
 import type { Facts, ResourceState } from "./model.ts";
 import { isSteady } from "./resources.ts";
 
-interface ServicesDown {
+interface ResourcesDown {
   down: ResourceState[];
   /** An agent that runs has yet to set a promotion score or an attribute, so more may start by itself. */
   awaitsAgent: boolean;
@@ -16,7 +16,7 @@ interface ServicesDown {
 }
 
 /** What is disabled, or only waits for a ticket that another site holds, need not run. */
-export function servicesDown(stored: Element, time: LocalTime): ServicesDown {
+export function resourcesDown(stored: Element, time: LocalTime): ResourcesDown {
   const upgraded = upgradeCib(stored);
   const cib = upgraded.ok ? upgraded.value : stored;
   const working = unpackStatus(cib, time);

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { soleServices } from "../../../internal/controller/mod.ts";
+import { soleResources } from "../../../internal/controller/mod.ts";
 import { meta, paperCluster } from "../../harness/paper-cluster.ts";
 import { running, service } from "../clusters.ts";
 
@@ -11,8 +11,8 @@ test("of a clone, only the promoted role belongs to one node", () => {
       copy.settle();
     },
   });
-  expect(soleServices(cib, "node1")).toEqual([]);
-  expect(soleServices(cib, "node2")).toEqual(["db (promoted)"]);
+  expect(soleResources(cib, "node1")).toEqual([]);
+  expect(soleResources(cib, "node2")).toEqual(["db (promoted)"]);
 });
 
 test("each survivor logs what a lost node ran, and who asked for its fencing", () => {
