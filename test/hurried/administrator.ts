@@ -198,10 +198,11 @@ class Administrator {
     return Object.keys(SERVICES).filter((each) => this.#world.server(each) === null);
   }
 
-  #draw(): Pick<Typed, "verb" | "args"> & { line: string } {
+  #draw(condition: Condition): Pick<Typed, "verb" | "args"> & { line: string } {
     const random = this.#random;
     const focus = this.#focus;
-    const isAimed = random.chance(0.5);
+    // Only these commands have steps enough to be killed between them.
+    const isAimed = random.chance(condition === "killed" ? 0.8 : 0.5);
     const aimed = this.#forms.filter(({ verb }) => /^(move|standby|restart)$/.test(verb));
     const form = random.pick(isAimed ? aimed : this.#forms);
     const service = isAimed ? focus : random.pick(Object.keys(SERVICES));
@@ -221,10 +222,10 @@ class Administrator {
   }
 
   async #type(condition: Condition, turn: number): Promise<Typed> {
-    const { verb, args, line } = this.#draw();
+    const { verb, args, line } = this.#draw(condition);
     const node = this.#random.pick(this.#nodes);
     const pidFile = `${this.#ground.folder.there}/pid-${turn}`;
-    const [steps, delayMs] = [this.#random.between(1, 5), this.#random.between(0, 2_000)];
+    const [steps, delayMs] = [this.#random.between(1, 3), this.#random.between(0, 500)];
     const begun = this.#world.happenings.length;
     this.#tally.typed += 1;
     if (verb === "stop") this.#stopped.add(args[0]!);
@@ -234,7 +235,7 @@ class Administrator {
     });
     if (condition === "killed") {
       while (!isOver && this.#world.happenings.length < begun + steps) await Bun.sleep(50);
-      await Bun.sleep(steps === 1 ? 0 : delayMs);
+      await Bun.sleep(delayMs);
       if (!isOver) await this.#ground.run(node, `kill -KILL $(cat ${pidFile})`);
     }
     const ran = await running;

@@ -1,13 +1,13 @@
 /**
- * The hurried administrator in a sandbox: `bun test/hurried/sandbox.ts SEED COUNT [NET]`. MUSTER_BINARY names another
- * release to try. `test/lab/daily.ts` runs the same on machines.
+ * The hurried administrator in a sandbox: `bun test/hurried/sandbox.ts SEED COUNT [NET [CONDITION...]]`. MUSTER_BINARY
+ * names another release to try. `test/lab/daily.ts` runs the same on machines.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { Cluster } from "../harness/cluster.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
-import { type Ground, hurry, type Plan, type Tally } from "./administrator.ts";
+import { CONDITIONS, type Ground, hurry, type Plan, type Tally } from "./administrator.ts";
 import { NODES } from "./world.ts";
 
 const SETTINGS = `set -e; pcs property set independent-recovery=true load-threshold=0%
@@ -48,8 +48,10 @@ export async function hurryInSandbox(plan: Plan, net: number): Promise<Tally> {
 }
 
 if (import.meta.main) {
-  const [seed = 1, count = 35, net = 193] = process.argv.slice(2).map(Number);
-  const tally = await hurryInSandbox({ seed, count, tell: console.log }, net);
+  const [seed = 1, count = 35, net = 193] = process.argv.slice(2, 5).map(Number);
+  const named = CONDITIONS.filter((each) => process.argv.slice(5).includes(each));
+  const conditions = named.length > 0 ? named : CONDITIONS;
+  const tally = await hurryInSandbox({ seed, count, conditions, tell: console.log }, net);
   console.log(tally);
   process.exitCode = tally.faults.length > 0 ? 1 : 0;
 }
