@@ -192,6 +192,12 @@ export const commands: Record<string, Command> = {
     subcommand: true,
     steps: [],
   },
+  sync: {
+    summary: "copies a service's settings from this node to the others, and reloads it",
+    load: () => import("./sync/main.ts"),
+    subcommand: true,
+    steps: ["order"],
+  },
   top: {
     summary: "shows the status live in a terminal",
     load: () => import("./top/main.ts"),

@@ -108,7 +108,7 @@ On a cluster:
 ${row("muster status", "is all well, and what happened last night?")}\
 ${row("muster check", "would failover work?")}\
 ${row("muster drill", "prove it: move each service, or fence a node")}\
-${row("muster move SERVICE", "also restart, reload, stop, start, maintenance")}\
+${row("muster move SERVICE", "also restart, reload, sync, stop, start, maintenance")}\
 ${row("muster standby NODE", "move all services away from a node")}\
 ${row("muster undo", "see the last changes, and take one back")}\
 ${row("muster apply FILE", "make the configuration agree with a YAML file")}\

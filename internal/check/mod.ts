@@ -4,7 +4,7 @@ export { withTriedAdvice } from "./advice.ts";
 export { assumptionsOf } from "./assumptions.ts";
 export { BROKER_CHECKS, isErasedBroker } from "./broker.ts";
 export { newFindings } from "./change.ts";
-export { SERVICE_FILE_CHECKS } from "./checks/service-files.ts";
+export { acknowledgedFiles, SERVICE_FILE_CHECKS } from "./checks/service-files.ts";
 export { type Cluster, type ClusterInput, clusterOf, isLoopback, withSurvey } from "./cluster.ts";
 export { DATA_CHECKS, type DataWatch, dataWatchesOf } from "./data.ts";
 export {

@@ -179,6 +179,13 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
     reloadTest: { file: "/etc/bind/named.conf", argv: ["named-checkconf", "-z"] },
   },
   dovecot: { reloadTest: { file: "/etc/dovecot/dovecot.conf", argv: ["doveconf", "-n"] } },
+  mosquitto: {
+    reloadTest: {
+      file: "/etc/mosquitto/mosquitto.conf",
+      // It reads the file before it prints its help, and has the same exit code either way.
+      argv: ["sh", "-c", "! mosquitto -c /etc/mosquitto/mosquitto.conf -h 2>&1 | grep Error >&2"],
+    },
+  },
   smb: SAMBA,
   smbd: SAMBA,
   postfix: { units: ["postfix"] },

@@ -4,5 +4,6 @@ export { type DailySite, NotStarted, type Order } from "./order.ts";
 export type { Outcome } from "./outcome.ts";
 export { type Preview, previewOrder } from "./preview.ts";
 export { carryOut } from "./run.ts";
+export { type Copier, type SyncWish, syncOrder } from "./sync.ts";
 export { DAILY_COMMANDS } from "./table.ts";
 export { undoOrder } from "./undo.ts";

@@ -55,6 +55,8 @@ export interface Stage {
   patienceMs?: number;
   /** The name of what it has started. A program often dies some seconds after a bad edit, so that is watched for a while. */
   watched?: string;
+  /** Repairs what it can after this stage has failed. The stage's bans still hold. */
+  takeBack?(site: DailySite): Promise<void>;
 }
 
 export interface DailySite extends Runner {

@@ -120,6 +120,7 @@ class Run {
         node === undefined || begun.includes(node) ? [] : node,
       );
       this.#ending.failed = { stage, why, spared: [...new Set(spared)] };
+      await stage.takeBack?.(this.#site);
       break;
     }
     this.#stage = undefined;

@@ -41,7 +41,9 @@ beforeAll(async () => {
   const file = (resources: string) =>
     `resource-defaults: {resource-stickiness: 100}\nresources:\n${resources}`;
   const web = `  fence: {agent: "stonith:fence_sandbox", parameters: {pcmk_host_list: node1 node2, pcmk_delay_max: 5}}
-  web: {agent: "ocf:pacemaker:Dummy"}\n`;
+  web: {agent: "ocf:pacemaker:Dummy", meta: {settings-files: /etc/web.conf}}\n`;
+  for (const node of ["node1", "node2"])
+    writeFileSync(join(cluster.root(node), "etc/web.conf"), "");
   writeFileSync(join(scratch, "web.yaml"), file(web));
   writeFileSync(join(scratch, "more.yaml"), file(`${web}  more: {agent: "ocf:pacemaker:Dummy"}\n`));
   expect(await muster("apply --wait 120 web.yaml --yes")).toMatchObject({ code: 0 });
@@ -142,6 +144,7 @@ const RUNS: Record<string, [string, ...number[]]> = {
   "sandbox kill": ["nosuch", 1],
   "sandbox cut": ["nosuch", 1],
   status: ["--wait 1", 0, 1, 3],
+  sync: ["web --dry-run", 0],
   top: ["", 0],
   maintenance: ["web --dry-run", 0],
   move: ["web --dry-run", 0],

@@ -19,6 +19,7 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
     severity: "warning",
     trait: "incidental",
     *find(cluster) {
+      if (cluster.reports.length < 2) return;
       const { acknowledged = [], rolling } = cluster.state;
       // Until every node has had its turn, an upgrade leaves differences that need no attention.
       const untilMs =
@@ -55,6 +56,7 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
     severity: "warning",
     trait: "incidental",
     *find({ working, reports }) {
+      if (reports.length === 0) return;
       const answering = reports.filter(({ settings }) => settings).map(({ node }) => node);
       for (const { name, programs } of servicesOf(working.cib)) {
         const missed = new Set(reports.flatMap(({ missedBySync }) => missedBySync?.[name] ?? []));
@@ -132,4 +134,15 @@ function textOf(id: string, { path: file, groups, missing, newest }: Difference)
       ? say(`${DIFFERS}.missing`, { id, file, nodes: nameList(missing) })
       : say(`${DIFFERS}.text`, { id, file, nodes, others });
   return say(`${DIFFERS}.newest`, { what, newest: nameList(newest) });
+}
+
+/** The files of these resources that differ on purpose, by the administrator's word. */
+export function acknowledgedFiles(
+  acknowledged: readonly string[],
+  resources: readonly string[],
+): string[] {
+  const prefixes = resources.map((id) => findingId(DIFFERS, `${id}:`));
+  return acknowledged.flatMap((each) =>
+    prefixes.flatMap((prefix) => (each.startsWith(prefix) ? each.slice(prefix.length) : [])),
+  );
 }

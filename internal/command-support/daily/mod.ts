@@ -1,3 +1,3 @@
 /** The daily commands on the running cluster. */
-export { reloadHere } from "./reload.ts";
+export { reloadable, reloadHere } from "./reload.ts";
 export { clusterNow, DECLARED, OPTIONS, print, result, runOrder, waitSeconds } from "./run.ts";

@@ -69,8 +69,8 @@ export async function reloadHere({
     .filter(({ activeOn }) => activeOn.some(({ name }) => name === node));
   const reloaded: string[] = [];
   for (const resource of here) {
+    if (!(await canReload(resource))) continue;
     const failure = await reloadOne(working, resource, node);
-    if (failure === undefined) continue;
     const { id } = resource.xml;
     if (failure !== null)
       return { reloaded, failure: `${id} could not reload on ${node}: ${failure}` };
@@ -79,25 +79,43 @@ export async function reloadHere({
   return { reloaded, failure: null };
 }
 
-/** Null if it has reloaded, and undefined if it has no way to. */
+/** Those of these resources that have a way to reload, as far as this node can tell. */
+export async function reloadable(working: WorkingSet, ids: readonly string[]): Promise<string[]> {
+  const able = await Promise.all(
+    ids.map((id) => primitivesNamed(working, id)[0]).map((each) => each && canReload(each)),
+  );
+  return ids.filter((_, at) => able[at]);
+}
+
+/** `unit` is null unless systemd runs it. */
+function agentOf({ cls, provider, type }: Resource) {
+  const agent = { class: cls, provider, type };
+  const found = findAgent(agent, builtinAgents);
+  const isUnit = cls === "systemd" || (cls === "service" && found === null);
+  return { agent, found, unit: isUnit ? unitName(type) : null };
+}
+
+async function canReload(resource: Resource): Promise<boolean> {
+  const { found, unit } = agentOf(resource);
+  if (unit !== null)
+    return (
+      (
+        await installed(["systemctl", "show", "--property=CanReload", "--value", "--", unit])
+      )?.trim() === "yes"
+    );
+  if (found === null || resource.cls !== "ocf") return found !== null && resource.cls !== "stonith";
+  const name = agentName(resource);
+  return ((await advisedBy([name]))?.[name] ?? []).some((each) => each.name === "reload");
+}
+
+/** Null if it has reloaded. */
 async function reloadOne(
   working: WorkingSet,
   resource: Resource,
   node: string,
-): Promise<string | null | undefined> {
-  const agent = { class: resource.cls, provider: resource.provider, type: resource.type };
-  const found = findAgent(agent, builtinAgents);
-  if (agent.class === "systemd" || (agent.class === "service" && found === null)) {
-    const unit = unitName(agent.type);
-    const can = await installed([
-      "systemctl",
-      "show",
-      "--property=CanReload",
-      "--value",
-      "--",
-      unit,
-    ]);
-    if (can?.trim() !== "yes") return undefined;
+): Promise<string | null> {
+  const { agent, found, unit } = agentOf(resource);
+  if (unit !== null) {
     const ran = await run({
       argv: ["systemctl", "reload", "--", unit],
       env: baseEnvironment(),
@@ -107,13 +125,7 @@ async function reloadOne(
       ? null
       : `see '${shell`muster logs ${resource.xml.id}`}'`;
   }
-  const name = agentName(resource);
-  const actions = (await advisedBy([name]))?.[name] ?? [];
-  const canReload =
-    agent.class === "ocf"
-      ? actions.some((each) => each.name === "reload")
-      : agent.class !== "stonith";
-  if (found === null || !canReload) return undefined;
+  if (found === null) return "its agent is not installed";
   const own = resourceParameters(working, resource, working.nodesByName.get(node) ?? null);
   const meta = {
     CRM_meta_on_node: node,

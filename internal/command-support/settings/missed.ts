@@ -23,6 +23,10 @@ function store(before: Missed, after: Missed): Missed {
   return missed;
 }
 
+export function noteMissed(service: string, nodes: string[]): void {
+  store(read(), { ...read(), [service]: nodes });
+}
+
 /** A node that is online again is forgotten, because the check then compares its files. */
 export function stillMissed(online: readonly string[]): Missed {
   const before = read();

@@ -63,7 +63,7 @@ async function takeStep(
     case "preview":
       return preview(await own(), request.offer);
     case "write":
-      return reloadUnits(write(await own(), request.offer, replacement));
+      return announced(write(await own(), request.offer, replacement));
     case "test": {
       const [broken] = await testConfigs(
         settingsTestsOf(cluster.primitives, service.resources),
@@ -75,7 +75,7 @@ async function takeStep(
     case "keep":
       return locked(() => replacement.keep());
     case "put-back":
-      return reloadUnits(locked(() => replacement.putBack()));
+      return announced(locked(() => replacement.putBack()));
   }
 }
 
@@ -85,17 +85,19 @@ function locked<T>(work: () => T): T {
   return withFileLock(folder, work);
 }
 
-/** systemd reads a unit's files only when it is told to. */
-export async function reloadUnits(places: readonly string[]): Promise<null> {
-  const isUnit = (place: string): boolean =>
-    /^\/etc\/(containers\/)?systemd\/|\/init\.d\//.test(place);
-  if (
-    rootPrefix() === "" &&
-    places.some(isUnit) &&
-    (await installed(["systemctl", "daemon-reload"], TEST_MS)) === null
-  )
-    throw new SyncError("'systemctl daemon-reload' has failed");
-  return null;
+/** systemd reads a unit's files only when it is told to. Resolves to why that has failed, or to null. */
+export async function reloadUnits(changed: readonly string[]): Promise<string | null> {
+  const isUnit = (path: string): boolean => /^\/etc\/((containers\/)?systemd|init\.d)\//.test(path);
+  if (rootPrefix() !== "" || !changed.some(isUnit)) return null;
+  const printed = await installed(["systemctl", "daemon-reload"], TEST_MS);
+  return printed === null ? "'systemctl daemon-reload' has failed" : null;
+}
+
+/** Resolves to whether any file has changed. */
+async function announced(changed: readonly string[]): Promise<boolean> {
+  const failure = await reloadUnits(changed);
+  if (failure !== null) throw new SyncError(failure);
+  return changed.length > 0;
 }
 
 function acceptOffer(own: OwnSettings, { changes }: Offer): ReturnType<typeof accept> {

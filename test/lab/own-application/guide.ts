@@ -1,4 +1,4 @@
-/** What both programs need to follow own-application.md. */
+/** What the programs need to follow own-application.md. */
 import { readFileSync } from "node:fs";
 import { stepsOf } from "../../harness/guide.ts";
 
@@ -14,5 +14,5 @@ export function commandsOf(section: string): string[] {
   // A comment in a shown file would pass for a heading.
   return stepsOf(PAGE.replace(/^```.*?^```/gms, ""))
     .filter(({ heading }) => heading === section)
-    .map(({ command }) => command.replace(/^muster apply .*/, "$& --yes"));
+    .map(({ command }) => command.replace(/^muster (apply .*|sync \w+$)/, "$& --yes"));
 }

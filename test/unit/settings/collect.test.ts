@@ -2,15 +2,12 @@
 import { expect, spyOn, test } from "bun:test";
 import * as fs from "node:fs";
 import { Limits } from "../../../internal/base/mod.ts";
-import { clusterOf, planFor } from "../../../internal/check/mod.ts";
-import { reportSettings } from "../../../internal/command-support/settings/mod.ts";
 import { writeRun } from "../../../internal/rolling/run.ts";
 import { acknowledgedIn, judge, setAcknowledgement } from "../../../internal/status/mod.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
-import { TIME } from "../../harness/paper-cluster.ts";
 import { scratch } from "../../harness/scratch.ts";
 import { type Case, inputOf, inspected, settings, unitResource } from "../check/cases.ts";
-import { type Machine, pair, type Tree } from "./machines.ts";
+import { pair, type Tree } from "./machines.ts";
 
 const at = scratch();
 const MAIN = "/etc/shop/shop.conf";
@@ -61,12 +58,6 @@ test("the settings are the unit's files, its folder, what these name, and what i
   expect(files.get("/etc/shop/linked")).toMatchObject({ size: 1 });
 });
 
-function reportOf(machine: Machine) {
-  const { working } = clusterOf({ cib: machine.cib, conf: null, options: TIME });
-  const { settings: plan } = planFor(working, machine.name);
-  return machine.as(() => reportSettings(plan, Promise.resolve(new Map()), 600_000));
-}
-
 /** node2 is the odd one, and has changed last. */
 async function findingsAfter(tree: Tree, ofNode2: Tree, ofOthers: Tree = {}) {
   const [one, two] = pair(at("."), tree);
@@ -74,8 +65,8 @@ async function findingsAfter(tree: Tree, ofNode2: Tree, ofOthers: Tree = {}) {
   two.edit(ofNode2);
   const { findings } = inspected({
     resources: unitResource("shop"),
-    reports: { settings: await reportOf(one) },
-    report: { settings: await reportOf(two) },
+    reports: { settings: await one.report() },
+    report: { settings: await two.report() },
   });
   return findings.map(({ severity, text }) => `${severity}: ${text}`);
 }
@@ -117,7 +108,7 @@ test("what is beyond the limits is named, and does not count as missing", async 
 test("an unchanged file is not read again, and one whose time was set back is", async () => {
   const [one] = pair(at("."), { [MAIN]: "port 80", "/etc/shop/other": "" });
   await Bun.sleep(100);
-  const digestOf = async () => (await reportOf(one))!["shop"]!.files[MAIN]!.digest;
+  const digestOf = async () => (await one.report())!["shop"]!.files[MAIN]!.digest;
   const first = await digestOf();
   const { mtime } = fs.statSync(one.at(MAIN));
   fs.writeFileSync(one.at(MAIN), "port 81");

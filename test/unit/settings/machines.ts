@@ -1,8 +1,9 @@
 /** Folders that stand for the disks of two nodes, each with a stored CIB that has the unit `shop`. */
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
-import { clusterOf } from "../../../internal/check/mod.ts";
+import { clusterOf, planFor } from "../../../internal/check/mod.ts";
 import { serviceNamed } from "../../../internal/cib/mod.ts";
+import { reportSettings } from "../../../internal/command-support/settings/mod.ts";
 import {
   changesOn,
   ownSettings,
@@ -81,6 +82,13 @@ export class Machine {
   settings() {
     const cluster = clusterOf({ cib: this.cib, conf: null, options: TIME });
     return this.as(() => ownSettings(cluster, serviceNamed(this.cib, "shop")!, this.name));
+  }
+
+  /** What it tells the check. */
+  report() {
+    const { working } = clusterOf({ cib: this.cib, conf: null, options: TIME });
+    const { settings } = planFor(working, this.name);
+    return this.as(() => reportSettings(settings, Promise.resolve(new Map()), 600_000));
   }
 
   request(step: SyncStep) {

@@ -1,0 +1,97 @@
+/** What `muster sync` shows before it asks, and what speaks against it. */
+import { shell } from "../../internal/base/mod.ts";
+import { listed } from "../../internal/check/mod.ts";
+import type { Service } from "../../internal/cib/mod.ts";
+import type { NodeChanges } from "../../internal/command-support/sync/mod.ts";
+
+type Change = NodeChanges["changes"][number];
+
+const MOST_FILES = 50;
+const MOST_OBJECTIONS = 10;
+
+const SPARED = {
+  acknowledged: "its difference is acknowledged",
+  personal: "it differs only in the node's own name or address",
+};
+
+/** Nodes with the same changes are shown together. */
+export function changeLines(byNode: ReadonlyMap<string, NodeChanges>): string[] {
+  const blocks = Map.groupBy(byNode, ([, found]) => linesOf(found).join("\n"));
+  return [...blocks.values()].flatMap((same) => [
+    `On ${listed(same.map(([node]) => node))}:`,
+    ...linesOf(same[0]![1]).map((line) => `  ${line}`),
+  ]);
+}
+
+function linesOf({ changes, spared, isOpen }: NodeChanges): string[] {
+  const more = changes.length - MOST_FILES;
+  const lines = [
+    ...changes.slice(0, MOST_FILES).flatMap(linesOfChange),
+    ...(more > 0 ? [`and ${more} more files; --json lists all`] : []),
+    ...spared
+      .slice(0, MOST_FILES)
+      .map(({ path, reason }) => `leave ${path}, because ${SPARED[reason]}`),
+    ...(isOpen ? ["try the files of an earlier sync, which was cut off"] : []),
+  ];
+  return lines.length > 0 ? lines : ["the files are the same already"];
+}
+
+function linesOfChange({ action, path, lines }: Change): string[] {
+  if (action === "access") return [`change the owner or mode of ${path}`];
+  return lines === undefined
+    ? [`${action} ${path} (its content is not shown)`]
+    : [`${action} ${path}`, ...lines.map((line) => `  ${line}`)];
+}
+
+/** Each names a file, and what to do about it. `--force` overrides only those about whose copy is right. */
+export function objectionsTo(
+  byNode: ReadonlyMap<string, NodeChanges>,
+  service: Service,
+  force: boolean,
+): string[] {
+  const all = [...byNode].flatMap(([node, { changes }]) =>
+    changes.flatMap(
+      (change) =>
+        refusalOf(node, change, service) ?? (force ? [] : doubtAbout(node, change, service)),
+    ),
+  );
+  const more = all.length - MOST_OBJECTIONS;
+  return more > 0 ? [...all.slice(0, MOST_OBJECTIONS), `There are ${more} more such files.`] : all;
+}
+
+function refusalOf(
+  node: string,
+  { path, refusal }: Change,
+  { name, programs }: Service,
+): string | null {
+  const list = `If it belongs to ${name}, add it to the meta attribute settings-files of ${programs[0]}.`;
+  switch (refusal) {
+    case undefined:
+      return null;
+    case "foreign":
+      return `${node} does not count ${path} among the settings of ${name}. ${list}`;
+    case "uncounted":
+      return `${node} has another ${path}, which its settings do not name yet. ${list}`;
+    case "changed":
+      return `On ${node}, something else is in the place of ${path}. Move that away.`;
+    case "no-account":
+      return `${node} lacks the user or the group of ${path}. Create it there.`;
+  }
+}
+
+function doubtAbout(
+  node: string,
+  { path, isLater, isPersonal }: Change,
+  { programs }: Service,
+): string[] {
+  const acknowledge = shell`muster check --acknowledge ${`service-file-differs:${programs[0]}:${path}`} --reason TEXT`;
+  if (isPersonal)
+    return [
+      `${path} holds the own name or address of ${node}. Edit it there too, or leave it out with '${acknowledge}', or overwrite it with --force.`,
+    ];
+  return isLater
+    ? [
+        `${path} was changed later on ${node}. If that copy is right, sync from there; otherwise add --force.`,
+      ]
+    : [];
+}
