@@ -143,7 +143,7 @@ export const LEASE_BUGS: readonly Bug[] = [
     independent: true,
     kinds: ["busy-failover"],
     faults: 1,
-    says: "has waited",
+    says: "has not stopped",
   },
   {
     name: "every-probe-must-answer",
