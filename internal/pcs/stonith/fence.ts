@@ -1,3 +1,4 @@
+import { propertiesOf } from "../../cib/mod.ts";
 import { confirmed } from "../frame/confirm.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
@@ -38,6 +39,12 @@ export async function confirmVerb(
   if (!confirmed(context, danger, options)) return;
   await refuseStillRunning(context, [node], options.force);
   await confirmDown(context, node);
+  const cib = await context.env.cib.read();
+  if (!cib.ok || cib.value.get("have-quorum") !== "0") return;
+  if (propertiesOf({ cib: cib.value, nowMs: context.env.nowMs }).get("watchdog-lease"))
+    context.report.warning(
+      `This node has no quorum, so it forgets the confirmation: '${node}' could boot on the other side of a split. Confirm again once this node has quorum`,
+    );
 }
 
 export async function confirmDown(context: PcsContext, node: string): Promise<void> {
