@@ -27,20 +27,20 @@ export function isAtRest(cib: Element, time: LocalTime, ids: readonly string[]):
 
 /**
  * The resources among `named`, those that have been edited since `before`, and those for which the cluster decides
- * otherwise than it would have. Empty if the command has to wait for the whole cluster.
+ * otherwise than it would have. Null if the command has to wait for the whole cluster.
  */
 export function touchedSince(
   before: Element,
   now: Element,
   time: LocalTime,
   named: readonly string[],
-): string[] {
-  const after = decided(now, time);
-  if (after === null) return [];
-  const unchanged = now.clone();
-  unchanged.ensure("configuration").replaceWith(before.ensure("configuration").clone());
-  const otherwise = decided(unchanged, time);
-  if (otherwise === null) return [];
+): string[] | null {
+  if (!before.first("status")?.first("node_state")) return null;
+  // Both decisions start from the earlier status, because the cluster may have done a part of the work by now.
+  const changed = before.clone();
+  changed.ensure("configuration").replaceWith(now.ensure("configuration").clone());
+  const [otherwise, after] = [decided(before, time), decided(changed, time)];
+  if (otherwise === null || after === null) return null;
   const [old, planned] = [dueIn(otherwise), dueIn(after)];
   const redecided = [...old.symmetricDifference(planned)].map((key) => key.split(" ")[0]!);
   const edited = after.resources.filter(({ id, xml }) => {
@@ -48,7 +48,9 @@ export function touchedSince(
     return earlier === undefined || !sameElement(earlier.xml, xml);
   });
   const all = [...resourcesNamed(after, [...named, ...redecided]), ...edited];
-  return [...new Set(all.map((each) => each.top().id))];
+  // Whoever repeats a command with --wait means the work that the first one has begun.
+  const isRepeated = sameElement(before.ensure("configuration"), now.ensure("configuration"));
+  return isRepeated && all.length === 0 ? null : [...new Set(all.map((each) => each.top().id))];
 }
 
 function resourcesNamed({ resourcesById }: WorkingSet, ids: readonly string[]): Resource[] {

@@ -15,11 +15,11 @@ function busy(independent = true): Element {
   });
 }
 
-function touchedBy(change: (cib: Element) => void, independent = true): string[] {
+function touchedBy(change: (cib: Element) => void, independent = true) {
   const [before, now] = [busy(independent), busy(independent)];
   now.first("configuration")!.replaceWith(before.first("configuration")!.clone());
   change(now);
-  return touchedSince(before, now, TIME, []).sort();
+  return touchedSince(before, now, TIME, [])?.sort() ?? null;
 }
 
 const disable = (cib: Element) =>
@@ -31,7 +31,20 @@ test("a change touches what the cluster then treats otherwise", () => {
   expect(touchedBy(disable)).toEqual(["front", "web"]);
   expect(touchedBy(standby("node1"))).toEqual(["front", "web"]);
   expect(touchedBy(standby("node3"))).toEqual(["slow"]);
-  expect(touchedBy(disable, false)).toEqual([]);
+  expect(touchedBy(disable, false)).toBeNull();
+});
+
+test("a change that moves nothing waits for nothing, and a repeated command for everything", () => {
+  const note = (cib: Element) => setNodePair(cib, "node1", "instance_attributes", "rack", "1");
+  expect(touchedBy(note)).toEqual([]);
+  expect(touchedBy(() => {})).toBeNull();
+});
+
+test("what the cluster has begun before the command looks again still counts as touched", () => {
+  const [before, now] = [busy(), busy()];
+  standby("node1")(now);
+  for (const state of now.first("status")!.elements()) state.first("lrm")?.remove();
+  expect(touchedSince(before, now, TIME, [])?.sort()).toEqual(["front", "web"]);
 });
 
 test("a resource is at rest while an unrelated one is not, but only with the property", () => {

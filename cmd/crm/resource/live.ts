@@ -49,7 +49,10 @@ export async function fail(tool: ToolRun): Promise<number> {
 const LOOK_AGAIN_MS = 1_000;
 
 /** Waits, for `--timeout` at most, until the cluster has nothing left to do, or nothing for the resources `only`. */
-export async function settle(tool: ToolRun, only: string[]): Promise<LocalAnswer<"waitIdle">> {
+export async function settle(
+  tool: ToolRun,
+  only: string[] | null,
+): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
   const { readCib, showingProgress } = await import(
     "../../../internal/command-support/cluster/mod.ts"
@@ -59,18 +62,18 @@ export async function settle(tool: ToolRun, only: string[]): Promise<LocalAnswer
     while ((await within(LOOK_AGAIN_MS, waiting)) === null) {
       const { isAtRest } = await import("../../../internal/forecast/mod.ts");
       const cib = await readCib();
-      if (cib.ok && isAtRest(cib.value, localNow(), only)) return { ok: true, value: {} };
+      if (cib.ok && isAtRest(cib.value, localNow(), only!)) return { ok: true, value: {} };
     }
     return waiting;
   };
-  return showingProgress(only.length > 0 ? untilEnough() : waiting);
+  return showingProgress(only !== null ? untilEnough() : waiting);
 }
 
 /** `--wait`: until the cluster has nothing left to do. */
 export async function waitIdle(tool: ToolRun): Promise<number> {
   // A file does not change by waiting.
   if (cibPath() !== null) return ExitCode.OK;
-  const answer = await settle(tool, lastValue(tool.options, "only")?.split(",") ?? []);
+  const answer = await settle(tool, lastValue(tool.options, "only")?.split(",") ?? null);
   if (answer.ok) return ExitCode.OK;
   if (answer.error.code === ExitCode.DISCONNECT) {
     throw failure(

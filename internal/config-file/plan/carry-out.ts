@@ -58,7 +58,7 @@ export async function carryOut(
   if (!stopping.ok) return stopping;
   const stopsIn = (cib: Element): Element[] => applyStopsIn(cib, versionOf(stored));
   await lock?.keep(stopsIn);
-  const idle = await waitForIdle(env, waiting, leaving);
+  const idle = await waitForIdle(env, waiting, leaving.length > 0 ? leaving : null);
   // A renewal would make the last write look outdated.
   await lock?.keep(() => []);
   const done = idle.ok ? await finish(env, prepared, leaving) : failed(idle.error);

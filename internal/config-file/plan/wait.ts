@@ -21,7 +21,7 @@ export interface Waiting extends Pick<Runner, "nowMs" | "elapsedMs" | "pause" | 
 export async function waitForIdle(
   env: PcsEnvironment,
   { timeoutS = 0, pause, isInterrupted }: Waiting,
-  only: readonly string[],
+  only: readonly string[] | null,
 ): Promise<Result<null>> {
   const waited = env.tool(waitCommand(timeoutS, only));
   for (;;) {

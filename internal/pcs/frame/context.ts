@@ -231,7 +231,7 @@ export class PcsContext {
   /** Waits for what this command has touched. One that has read no CIB, such as `status wait`, waits for everything. */
   async awaitRest(seconds: number): Promise<ToolResult> {
     const only = this.first && (await touchedResources(this.env, this.first, this.words));
-    return this.env.tool(waitCommand(seconds, only ?? []));
+    return this.env.tool(waitCommand(seconds, only ?? null));
   }
 
   /** Waits until the cluster has nothing left to do; 0 for as long as it takes, below 0 not at all. */
