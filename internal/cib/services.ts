@@ -46,7 +46,12 @@ export function servicesOf(cib: Element): Service[] {
   const accessories = tops.filter(({ id }) => roles.get(id) !== "program");
   const needs = configuration && accessories.length > 0 ? needsIn(configuration) : [];
   const links = linksOf(needs, roles, byId);
-  const owned = Map.groupBy(accessories, ({ id }) => ownerOf(id, links, roles));
+  // A file system that is mounted on all nodes may have users that no constraint names.
+  const isCommon = (top: Element): boolean =>
+    roles.get(top.id) === "storage" && kindOf(top) === "cloned";
+  const owned = Map.groupBy(accessories, (top) =>
+    isCommon(top) ? null : ownerOf(top.id, links, roles),
+  );
   const following = new Set(
     needs.flatMap(({ kind, dependent, needed }) =>
       kind === "with" ? `${dependent} ${needed}` : [],

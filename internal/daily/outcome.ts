@@ -5,6 +5,7 @@ import {
   failureText,
   historyOf,
   type Operation,
+  pendingOperations,
   type ServiceState,
   serviceState,
 } from "../status/mod.ts";
@@ -147,9 +148,11 @@ function harmsOf(
 
 function lastWords(now: Snapshot, { order }: Preview, { givenUp, isSettled }: Ending): Sentence[] {
   if (givenUp === undefined) return [];
+  const isMigrating = pendingOperations(now.cib).some(({ action }) => action === "migrate_to");
   const words = [
     givenUp.isInterrupted ? "Interrupted." : "The time is up.",
     (givenUp.isEarly && order.givenUp?.(isSettled ? now : null)) || "The change stays in effect.",
+    isMigrating ? "A guest is still migrating, and is restarted if that fails." : [],
     isSettled ? [] : "The cluster is still at work; 'muster status --wait' shows the outcome.",
   ];
   return [[words.flat().join(" "), false]];

@@ -1,5 +1,5 @@
 /** Carries out an order, stage by stage. It may die at any point: its bans and its lock expire. */
-import { jobBansIn, setJobBans } from "../cib/mod.ts";
+import { healthCheckOf, jobBansIn, setJobBans } from "../cib/mod.ts";
 import { isAtRest } from "../forecast/mod.ts";
 import {
   factsOf,
@@ -27,6 +27,8 @@ import { AGENT_MS } from "./trial.ts";
 
 /** How long a cluster that seems to be at rest may take to notice a change. */
 const NOTICE_MS = 5_000;
+/** Three copies are then still done within the usual wait. */
+const LONGEST_WATCH_MS = 120_000;
 
 /** The time is up, or the user has interrupted the command. */
 class GivenUp extends Error {}
@@ -160,8 +162,22 @@ class Run {
     };
     const why = await this.#wait(lacks, patienceMs, trouble);
     if (why !== null || watched === undefined) return why;
-    this.#site.print(`Watching ${watched} for ${WATCH_MS / 1000} s.`);
-    return this.#wait(lacks, patienceMs, trouble, WATCH_MS);
+    const watchMs = this.#watchMs();
+    this.#site.print(`Watching ${watched} for ${watchMs / 1000} s.`);
+    return this.#wait(lacks, patienceMs, trouble, watchMs);
+  }
+
+  /** A health check that runs seldom needs longer to fail once. */
+  #watchMs(): number {
+    const configuration = this.#before.cib.first("configuration");
+    const needed = this.#preview.touched.map((id) => {
+      const primitive = configuration?.byId(id, "primitive");
+      const check = primitive ? healthCheckOf(primitive) : null;
+      return check?.ok
+        ? 1000 * Math.ceil((check.value.intervalMs + check.value.timeoutMs) / 1000 + 1)
+        : 0;
+    });
+    return Math.min(LONGEST_WATCH_MS, Math.max(WATCH_MS, ...needed));
   }
 
   /**

@@ -112,7 +112,8 @@ export function standbyOrder(now: Snapshot, { args: names, force }: Wish): Order
   for (const name of names) requireNode(now.facts, name);
   const leaving = runningOn(now.facts, names);
   // Otherwise the standby would take effect later, when the maintenance ends.
-  for (const id of leaving) if (serviceNamed(now.cib, id) !== null) requireManaged(now, id);
+  for (const service of leaving.flatMap((id) => serviceNamed(now.cib, id) ?? []))
+    requireManaged(now, service.name);
   const about = ({ facts }: Snapshot): Sentence[] =>
     names.map((name) => {
       const left = runningOn(facts, [name]).map((id) => serviceNamed(now.cib, id)?.name ?? id);

@@ -19,6 +19,10 @@ export const CHINESE_WORK: Record<keyof typeof ENGLISH_WORK, string> = {
   "work.rolling": "滚动重启尚未结束，当前轮到 {node}；见 'muster rolling status'",
   "work.standby": "{node} 处于待机状态",
   "work.state": "{what}；见 'muster status'",
+  "work.no-replica-left": "之后 {resource} 将没有副本，其写入可能因此停顿",
+  "work.stops-beside-stale":
+    "{resource} 在 {node} 上的副本未同步，下次启动时可能被提升，从而丢失数据",
+  "work.unmeasured": "muster 无法判断 {resource} 在 {node} 上的副本是否拥有全部数据",
   "work.takes-down": "之后将没有节点运行 {lost}",
   "work.unchecked": "检查不完整，因此以上一次的结果为准：{what}",
   "work.not-healthy": "{resource} 在 {node} 上尚未通过检查：{why}",

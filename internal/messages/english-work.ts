@@ -20,6 +20,12 @@ export const ENGLISH_WORK = {
     "a rolling restart has not ended, and it is the turn of {node}; see 'muster rolling status'",
   "work.standby": "{node} is in standby",
   "work.state": "{what}; see 'muster status'",
+  "work.no-replica-left":
+    "afterwards {resource} would have no replica, which can hold up its writes",
+  "work.stops-beside-stale":
+    "the replica of {resource} on {node} is not in sync, and could be promoted at the next start, which would lose data",
+  "work.unmeasured":
+    "muster cannot tell whether the replica of {resource} on {node} has all the data",
   "work.takes-down": "afterwards no node would run {lost}",
   "work.unchecked": "the check is incomplete, so its last result counts: {what}",
   "work.not-healthy": "{resource} has not passed its check on {node}: {why}",

@@ -6,6 +6,7 @@ import {
   type Forecast,
   forecastOf,
   membersCanFence,
+  type Placement,
   placementOf,
   setNodePair,
   suppose,
@@ -65,6 +66,18 @@ export function whyLastReplica(
       return say("work.last-replica", { node, resource, away });
   }
   return null;
+}
+
+/** The same for a change that leaves the resources as in `after`. */
+export function whyNoReplicaLeft(now: Snapshot, after: readonly Placement[]): Message | null {
+  const present = placementOf(now.working);
+  const alone = after.filter(
+    ({ resource, nodes, promoted }) =>
+      nodes.length === 1 && promoted.length === 1 && (present.get(resource)?.nodes.length ?? 0) > 1,
+  );
+  const designed = alone.length === 0 ? null : placementOf(asDesigned(now));
+  const found = alone.find(({ resource }) => (designed?.get(resource)?.nodes.length ?? 0) > 2);
+  return found === undefined ? null : say("work.no-replica-left", { resource: found.resource });
 }
 
 /** The cluster with all its nodes, and without standby, failures and bans. */

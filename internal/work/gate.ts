@@ -22,7 +22,7 @@ import {
   messagesOf,
   replicasBehind,
 } from "../status/mod.ts";
-import { type Absence, absenceOf, whyLastReplica } from "./absence.ts";
+import { type Absence, absenceOf, whyLastReplica, whyNoReplicaLeft } from "./absence.ts";
 import { messageOf } from "./recovery.ts";
 import { isUp, runningIn, type Snapshot } from "./snapshot.ts";
 
@@ -71,6 +71,9 @@ const OBJECTIONS: readonly [Objection, refuses: Kinds, warns?: Kinds, asks?: Kin
   [noHealthyPlace, ["move", "drain", "stop", "fence"]],
   [failsThere, ["order"]],
   [takesDown, [], [], ["order"]],
+  [takesLastReplica, [], [], ["order"]],
+  [stopsBesideStale, [], [], ["order"]],
+  [promotesUnmeasured, [], ["order"]],
   [dataStaysBehind, ["move", "drain", "fence", "order"]],
   [foundByCheck, ["move", "drain", "stop", "fence", "return", "order"]],
   [unchecked, [], ["order"]],
@@ -113,6 +116,29 @@ function replicaBehind({ facts }: Question): Message | null {
 function promotesStale({ forecast }: Question): Message | null {
   const found = forecast?.coded.find(({ code }) => code === "promotes-stale");
   return found === undefined ? null : warningMessage(found);
+}
+
+/** A stop ends the agent's marks, so nothing may tell at the next start which copy is behind. */
+function stopsBesideStale({ forecast }: Question): Message | null {
+  const promoted = forecast?.placement.flatMap((each) =>
+    each.promoted.length > 0 ? each.resource : [],
+  );
+  const { resource, node } =
+    forecast?.coded.find(
+      ({ code, values }) => code === "demotes-while-stale" && !promoted?.includes(values.resource!),
+    )?.values ?? {};
+  return resource && node ? say("work.stops-beside-stale", { resource, node }) : null;
+}
+
+function promotesUnmeasured(question: Question): Message | null {
+  for (const { id: resource, replicas = [] } of question.facts.resources) {
+    const targets = arrivalsOf(question, resource, true);
+    const found = replicas.find(
+      ({ node, state }) => targets.includes(node) && ["connected", "unknown"].includes(state),
+    );
+    if (found) return say("work.unmeasured", { resource, node: found.node });
+  }
+  return null;
 }
 
 function maintenanceMode({ facts }: Question): Message | null {
@@ -194,7 +220,11 @@ function failsThere(question: Question): Message | null {
     if (reports.length === 0 || reports.some(({ node }) => servesOn.includes(node))) continue;
     // A copy that only restarts there gets no clients.
     const moving = parts.flatMap(({ id, cloned }) => arrivalsOf(question, id, cloned));
-    const found = reports.find(({ node }) => moving.includes(node));
+    // One that the order restarts has to pass its check before they come.
+    const isRestarted = ({ resource, node }: (typeof reports)[number]): boolean =>
+      parts.some(({ id, cloned }) => id === resource && cloned) &&
+      stepNodes(question, resource, "start").includes(node);
+    const found = reports.find((each) => moving.includes(each.node) && !isRestarted(each));
     if (found)
       return say("work.not-healthy", {
         resource: found.resource,
@@ -233,13 +263,20 @@ function targetsOf({ facts, kind, node }: Question): string[] {
 }
 
 /** The nodes on which an order starts or promotes a resource that it takes from its place. A first start has nothing to lose. */
-function arrivalsOf({ forecast }: Question, id: string, onlyPromotions = false): string[] {
-  const nodesOf = (...actions: string[]): string[] =>
-    (forecast?.steps ?? []).flatMap(({ action, resource, node, anyway }) =>
-      !anyway && actions.includes(action) && withoutInstance(resource ?? "") === id ? node : [],
-    );
+function arrivalsOf(question: Question, id: string, onlyPromotions = false): string[] {
+  const nodesOf = (...actions: string[]): string[] => stepNodes(question, id, ...actions);
   const isTaken = nodesOf("stop", "demote", "migrate_to").length > 0;
   return isTaken ? nodesOf("promote", ...(onlyPromotions ? [] : ["start", "migrate_from"])) : [];
+}
+
+function stepNodes({ forecast }: Question, id: string, ...actions: string[]): string[] {
+  return (forecast?.steps ?? []).flatMap(({ action, resource, node, anyway }) =>
+    !anyway && actions.includes(action) && withoutInstance(resource ?? "") === id ? node : [],
+  );
+}
+
+function takesLastReplica(question: Question): Message | null {
+  return whyNoReplicaLeft(question, question.forecast?.placement ?? []);
 }
 
 function lastReplica(question: Question): Message | null {

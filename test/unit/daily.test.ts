@@ -8,7 +8,7 @@ import {
   NotStarted,
   previewOrder,
 } from "../../internal/daily/mod.ts";
-import { ClusterCopy } from "../../internal/forecast/mod.ts";
+import { ClusterCopy, setPair } from "../../internal/forecast/mod.ts";
 import { english } from "../../internal/messages/mod.ts";
 import { type Finding, finding, judge } from "../../internal/status/mod.ts";
 import { terminalLines } from "../../internal/web/mod.ts";
@@ -208,6 +208,46 @@ test("with only stale replicas, the primary stays the primary", async () => {
   expect(paper.steps.filter((step) => step.startsWith("promote db"))).toEqual([
     `promote db ${PRIMARY}`,
   ]);
+});
+
+test("it asks before a database loses its last replica, or stops beside a stale one", async () => {
+  const [one, other] = others(PRIMARY);
+  const paper = new Paper((copy) => copy.setAttribute(one, "readable", "0"));
+  expect(await paper.type("stop db")).toStartWith(
+    `asked: the replica of db on ${one} is not in sync`,
+  );
+  expect(await paper.type(`standby ${one} ${other}`)).toStartWith(
+    "asked: afterwards db would have no replica",
+  );
+  expect((await paper.preview(`standby ${one}`)).questions).toEqual([]);
+});
+
+test("a switch to a replica whose lag nobody measures says so", async () => {
+  const [to] = others(PRIMARY);
+  const { warnings } = await new Paper().preview(`move db ${to}`);
+  expect(warnings.map(english)).toEqual([
+    `muster cannot tell whether the replica of db on ${to} has all the data`,
+  ]);
+});
+
+test("copies that fail their check are restarted in steps, and get the clients once they pass", async () => {
+  const paper = new Paper((copy) => {
+    for (const node of others(PROXY))
+      copy.setAttribute(node, reportAttribute("service", "haproxy"), "failing");
+  });
+  const { order, refusals } = await paper.preview("restart haproxy");
+  expect([order.stages[0]!.title, refusals]).toEqual([
+    `Restarting haproxy on ${others(PROXY)[0]}`,
+    [],
+  ]);
+});
+
+test("a service is watched until its check has had a turn", async () => {
+  const paper = new Paper(({ cib }) =>
+    setPair(cib.byId("haproxy", "primitive")!, "meta_attributes", "health-check-interval", "30s"),
+  );
+  await paper.type(`reload haproxy ${PROXY}`);
+  expect(paper.printed).toContain("Watching haproxy for 34 s.");
 });
 
 test("a restart does not send the clients away from local data", async () => {

@@ -90,3 +90,9 @@ test.each([
   const services = servicesOf(paperCluster({ resources, constraints }));
   expect(services.map((each) => each.resources.join(" ")).join(" | ")).toBe(expected);
 });
+
+test("a file system that is mounted on all nodes stays a service of its own", () => {
+  const resources = `${service("a")}<clone id="all">${typed("fs", "Filesystem")}</clone>`;
+  const services = servicesOf(paperCluster({ resources, constraints: together("a", "all") }));
+  expect(services.map(line)).toEqual(["a single: a", "fs cloned: fs"]);
+});
