@@ -1,8 +1,10 @@
 /** Gives one mail to the server that the alert's option `smtp` names. */
+import { lookup } from "node:dns/promises";
+import { isIP } from "node:net";
 import { hostname } from "node:os";
 import { err, ok, printable, type Result, settingsText } from "../../base/mod.ts";
 import { readRegular } from "../../host/files/mod.ts";
-import { underRoot } from "../../host/os/mod.ts";
+import { underRoot, within } from "../../host/os/mod.ts";
 import { type MailServer, mailAddress, type Recipient } from "../../node/mod.ts";
 import { Sought } from "../../secrets/mod.ts";
 import { authorities, LONGEST_REASON, TIMEOUT_MS } from "./request.ts";
@@ -27,7 +29,8 @@ export async function sendBySmtp(
   if (!trusted.ok) return trusted;
   const { createTransport } = await import("nodemailer");
   const transport = createTransport({
-    host,
+    host: await addressOf(host),
+    ...(isIP(host) === 0 && { servername: host }),
     port,
     secure: isTls,
     requireTLS: isStrict,
@@ -52,6 +55,16 @@ export async function sendBySmtp(
   } finally {
     transport.close();
   }
+}
+
+/** The library asks the name servers before /etc/hosts, so no alert would tell of their failure. */
+async function addressOf(host: string): Promise<string> {
+  const found =
+    (await within(
+      TIMEOUT_MS,
+      lookup(host, { all: true }).catch(() => null),
+    )) ?? [];
+  return (found.find(({ family }) => family === 4) ?? found[0])?.address ?? host;
 }
 
 const ADVICE: Record<string, string> = {

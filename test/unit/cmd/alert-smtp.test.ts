@@ -28,6 +28,7 @@ async function tried(
   words: string[],
   password = PASSWORD,
   scheme = "",
+  host = "127.0.0.1",
 ) {
   // As an editor on Windows saves it.
   writeFileSync(join(root, "etc/muster/smtp-password"), `\uFEFF${password}\r\n`);
@@ -52,7 +53,7 @@ async function tried(
     ...settings,
   }).on("error", () => undefined);
   await new Promise<void>((listening) => server.listen({ port: 0, host: "127.0.0.1" }, listening));
-  const smtp = `${scheme}127.0.0.1:${(server.server!.address() as AddressInfo).port}`;
+  const smtp = `${scheme}${host}:${(server.server!.address() as AddressInfo).port}`;
   const child = Bun.spawn(
     [musterBinary, "alert", "test", "ops@example.test", "--smtp", smtp, ...words],
     { env: { MUSTER_ROOT: root }, stderr: "pipe" },
@@ -102,6 +103,16 @@ test.each([
     const { code, said, mails, logins } = await tried(settings, LOGIN);
     expect([code, mails, logins]).toEqual([1, [], []]);
     expect(said).toMatch(reason);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a name in /etc/hosts is found, and the certificate has to be for that name",
+  async () => {
+    expect((await tried({}, [], PASSWORD, "", "localhost")).mails).toHaveLength(1);
+    const { said, logins } = await tried({}, [...LOGIN, "--ca", ca], PASSWORD, "", "localhost");
+    expect([said, logins]).toEqual([expect.stringContaining("altnames"), []]);
   },
   LIMIT_MS,
 );
