@@ -93,7 +93,8 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
   const nodes = new SyncNodes(service.name, now.facts.seenFrom);
   const { found, missed } = await compare(now, service, nodes);
   show(found, missed);
-  const objections = objectionsTo(found, service, given.force === true);
+  const running = serviceState(now.facts, service).nodes;
+  const objections = objectionsTo(found, { ...service, running }, given.force === true);
   for (const text of objections) errOut(`${printable(text)}\n`);
   addToResult({ objections });
   if (objections.length > 0) throw new NotStarted("not started, and no file has been copied");
@@ -102,7 +103,7 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
     service,
     targets: targets.map(([node]) => node),
     missed: [...missed.keys()],
-    then: targets.length === 0 ? null : await wayToUse(now, service, [...missed.keys()], given),
+    then: await wayToUse(now, service, [...missed.keys()], targets.length > 0, given),
     waitS,
   };
   const copier = nodes.copier(found, print);
@@ -181,27 +182,38 @@ function show(found: ReadonlyMap<string, NodeChanges>, missed: ReadonlyMap<strin
   });
 }
 
-/** Says so where that is not a plain reload. */
+/**
+ * Says so where that is not a plain reload. Equal files are reloaded too, because the sync of another service may have
+ * brought them, as with a certificate that two services share.
+ */
 async function wayToUse(
   { facts, working }: Snapshot,
   service: Service,
   missed: readonly string[],
+  hasFiles: boolean,
   given: Given<typeof SYNC_OPTIONS>,
 ): Promise<SyncWish["then"]> {
   const { name, programs } = service;
   const { nodes, managed, state } = serviceState(facts, service);
   if (given["no-reload"]) return null;
   if (!managed || nodes.length === 0 || state === "stopped") {
-    print(`The cluster does not run ${name} now, so nothing shows whether the files work.`);
+    if (hasFiles)
+      print(`The cluster does not run ${name} now, so nothing shows whether the files work.`);
     return null;
   }
-  if (nodes.every((node) => missed.includes(node)))
+  if (nodes.every((node) => missed.includes(node))) {
+    if (!hasFiles) return null;
     throw new NotStarted(
       `not started: no node that runs ${name} can try the files; to copy them all the same, add --no-reload`,
     );
+  }
   if (given.restart) return "restart";
   const able = await reloadable(working, programs);
   const unable = listed(programs.filter((id) => !able.includes(id)));
+  if (able.length === 0 && !hasFiles) {
+    print(`${name} cannot reload; if it has yet to read its files, add --restart.`);
+    return null;
+  }
   if (able.length === 0)
     print(`${name} cannot reload, so it will be restarted; --no-reload only copies.`);
   else if (able.length < programs.length)

@@ -5,6 +5,7 @@ import type { Service } from "../../internal/cib/mod.ts";
 import type { NodeChanges } from "../../internal/command-support/sync/mod.ts";
 
 type Change = NodeChanges["changes"][number];
+type RunningService = Service & { running: readonly string[] };
 
 const MOST_FILES = 50;
 const MOST_OBJECTIONS = 10;
@@ -46,13 +47,14 @@ function linesOfChange({ action, path, lines }: Change): string[] {
 /** Each names a file, and what to do about it. `--force` overrides only those about whose copy is right. */
 export function objectionsTo(
   byNode: ReadonlyMap<string, NodeChanges>,
-  service: Service,
+  service: RunningService,
   force: boolean,
 ): string[] {
   const all = [...byNode].flatMap(([node, { changes }]) =>
     changes.flatMap(
       (change) =>
-        refusalOf(node, change, service) ?? (force ? [] : doubtAbout(node, change, service)),
+        refusalOf(node, change, service) ??
+        (force ? [] : (doubtAbout(node, change, service) ?? additionOn(node, change, byNode))),
     ),
   );
   const more = all.length - MOST_OBJECTIONS;
@@ -82,16 +84,30 @@ function refusalOf(
 function doubtAbout(
   node: string,
   { path, isLater, isPersonal }: Change,
-  { programs }: Service,
-): string[] {
+  { name, programs, running }: RunningService,
+): string | null {
   const acknowledge = shell`muster check --acknowledge ${`service-file-differs:${programs[0]}:${path}`} --reason TEXT`;
   if (isPersonal)
-    return [
-      `${path} holds the own name or address of ${node}. Edit it there too, or leave it out with '${acknowledge}', or overwrite it with --force.`,
-    ];
-  return isLater
+    return `${path} holds the own name or address of ${node}. Edit it there too, or leave it out with '${acknowledge}', or overwrite it with --force.`;
+  if (!isLater) return null;
+  // Packages write many of their files during the installation, so the defaults of a new node are the newest.
+  return running.includes(node)
+    ? `${path} was changed later on ${node}. If that copy is right, sync from there; otherwise add --force.`
+    : `${path} was changed later on ${node}, which does not run ${name}, perhaps only by its installation. If this node's copy is right, add --force.`;
+}
+
+/** Any edit in a folder hides when a file was removed from it. But one that was removed here is still on all other nodes. */
+function additionOn(
+  node: string,
+  { path, action }: Change,
+  byNode: ReadonlyMap<string, NodeChanges>,
+): string[] {
+  const all = [...byNode.values()];
+  const lacks = ({ changes, isOpen }: NodeChanges): boolean =>
+    !isOpen && !changes.some((each) => each.path === path);
+  return action === "remove" && all.some(lacks)
     ? [
-        `${path} was changed later on ${node}. If that copy is right, sync from there; otherwise add --force.`,
+        `${path} may have been added on ${node}. To keep it, sync from there; to remove it, add --force.`,
       ]
     : [];
 }

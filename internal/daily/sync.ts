@@ -42,7 +42,10 @@ export function syncOrder(now: Snapshot, wish: SyncWish, copier: Copier): Order 
     verb: "sync",
     pcs: [],
     names: [name],
-    stages: targets.length === 0 ? [] : new Stages(now, wish, copier).around(inner?.stages ?? []),
+    stages:
+      targets.length === 0 && inner === null
+        ? []
+        : new Stages(now, wish, copier).around(inner?.stages ?? []),
     about,
     givenUp: () =>
       `Only some nodes may have the new files. To go on, repeat 'muster sync ${name}'.`,
@@ -51,7 +54,7 @@ export function syncOrder(now: Snapshot, wish: SyncWish, copier: Copier): Order 
       return other ? wrap(other) : null;
     },
   });
-  if (then === null || targets.length === 0) return wrap(null);
+  if (then === null) return wrap(null);
   return wrap((then === "reload" ? reloadOrder : restartOrder)(now, { args: [name], waitS }));
 }
 

@@ -409,6 +409,7 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "service-file-differs.personal-effect": "'muster sync' 不会改动它，因此请在每个节点上分别修改。",
   "service-file-differs.personal-next": "如果这是有意的，请运行 '{acknowledge}'。",
   "service-file-differs.text": "{id} 的文件 {file} 在 {nodes} 上与在 {others} 上不一致",
+  "service-file-differs.unused": "{what}，但 {id} 运行在 {nodes} 上",
   "set-up-at-boot.effect": "重启后它会在两个节点上同时启用，可能损坏数据。",
   "set-up-at-boot.next": "请从该文件中移除它。修改 lvm.conf 后还需重建 initramfs。",
   "set-up-at-boot.text": "在 {nodes} 上，{file} 也会在开机时启用 {id}",

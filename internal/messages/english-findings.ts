@@ -502,6 +502,7 @@ export const ENGLISH_FINDINGS = {
     "'muster sync' leaves it alone, so change it on each node.",
   "service-file-differs.personal-next": "If that is intended, run '{acknowledge}'.",
   "service-file-differs.text": "The file {file} of {id} is not the same on {nodes} as on {others}",
+  "service-file-differs.unused": "{what}, but {id} runs on {nodes}",
   "set-up-at-boot.effect": "After a reboot it is active on two nodes, which can damage its data.",
   "set-up-at-boot.next":
     "Take it out of that file. After a change of lvm.conf, also rebuild the initramfs.",

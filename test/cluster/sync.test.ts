@@ -100,7 +100,23 @@ test("every copy loads the new file, and the status no longer names it", () => {
   expect(loaded("web")).toEqual(["second", "second", "second"]);
   expect(loads("start second")).toEqual([]);
   expect(warnings()).not.toContain("main.conf");
-  expect(run("muster sync web").output).toContain("There is nothing to do.");
+});
+
+test("equal files are reloaded, since another sync may have brought them, but cost no restart", () => {
+  for (const node of NODES) edit("web", "shared", node);
+  expect(run("muster sync web")).toMatchObject({ code: 0 });
+  expect(loaded("web")).toEqual(["shared", "shared", "shared"]);
+  for (const node of NODES) edit("web", "second", node);
+  expect(run("muster sync web; muster sync job").output).toContain("There is nothing to do.");
+});
+
+test("a file that only one other node has is not removed unasked", () => {
+  write("node2", "/etc/job/added.conf", "new");
+  write("node1", "/etc/job/.main.conf.swp", "");
+  const { code, output } = run("muster sync job --yes");
+  expect([code, output]).toEqual([2, expect.stringContaining("may have been added on node2")]);
+  expect(run("muster sync job --yes --force --no-reload").code).toBe(0);
+  expect(onAll("/etc/job/added.conf")).toEqual(["", "", ""]);
 });
 
 test.each(["broken", "fatal"])(

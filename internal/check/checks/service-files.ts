@@ -1,6 +1,7 @@
 /** Whether the next node would run a service with today's settings. */
 import { Limits, shell } from "../../base/mod.ts";
 import { rollingValue, servicesOf } from "../../cib/mod.ts";
+import { primitivesNamed } from "../../forecast/mod.ts";
 import { type Message, nameList, say } from "../../messages/mod.ts";
 import { type Difference, differencesOf, type ReportedSettings } from "../../settings/mod.ts";
 import { findingId } from "../../status/mod.ts";
@@ -42,7 +43,7 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
         const more = open.length - MOST_FILES;
         for (const each of [...open.slice(0, MOST_FILES), ...files.filter(isAccepted)])
           yield {
-            ...findingOf(name, each.id, each),
+            ...findingOf(name, each.id, each, runningNodes(cluster, each.id)),
             ...(each === open[MOST_FILES - 1] &&
               more > 0 && { detail: say(`${DIFFERS}.more`, { more }) }),
           };
@@ -107,7 +108,11 @@ function reportsOn({ reports }: Cluster, resource: string): Map<string, Reported
   );
 }
 
-function findingOf(name: string, id: string, difference: Difference): Found {
+function runningNodes({ working }: Cluster, id: string): string[] {
+  return primitivesNamed(working, id).flatMap(({ activeOn }) => namesOf(activeOn));
+}
+
+function findingOf(name: string, id: string, difference: Difference, running: string[]): Found {
   const { path: file, groups, isPersonal } = difference;
   const about = { subject: `${id}:${file}`, nodes: groups.slice(1).flat(), resources: [id] };
   const acknowledge = shell`muster check --acknowledge ${findingId(DIFFERS, about.subject)} --reason TEXT`;
@@ -121,19 +126,27 @@ function findingOf(name: string, id: string, difference: Difference): Found {
     };
   return {
     ...about,
-    text: textOf(id, difference),
+    text: textOf(id, difference, running),
     next: say(`${DIFFERS}.next`, { acknowledge }),
     fix: shell`muster sync ${name}`,
   };
 }
 
-function textOf(id: string, { path: file, groups, missing, newest }: Difference): Message {
+/** The newest copy need not be the right one: a new node has the defaults that its packages have just written. */
+function textOf(
+  id: string,
+  { path: file, groups, missing, newest }: Difference,
+  running: string[],
+): Message {
   const [nodes, others] = [nameList(groups.slice(1).flat()), nameList(groups[0]!)];
   const what =
     missing.length > 0
       ? say(`${DIFFERS}.missing`, { id, file, nodes: nameList(missing) })
       : say(`${DIFFERS}.text`, { id, file, nodes, others });
-  return say(`${DIFFERS}.newest`, { what, newest: nameList(newest) });
+  const text = say(`${DIFFERS}.newest`, { what, newest: nameList(newest) });
+  return running.length === 0 || running.some((node) => newest.includes(node))
+    ? text
+    : say(`${DIFFERS}.unused`, { what: text, id, nodes: nameList(running) });
 }
 
 /** The files of these resources that differ on purpose, by the administrator's word. */

@@ -74,10 +74,10 @@ async function findingsAfter(tree: Tree, ofNode2: Tree, ofOthers: Tree = {}) {
 test("a finding names the file, the nodes and the newest copy", async () => {
   const tree = { [MAIN]: "cert /etc/ssl/a.pem", "/etc/ssl/a.pem": "old" };
   expect(await findingsAfter(tree, { "/etc/ssl/a.pem": "new" })).toEqual([
-    "warning: The file /etc/ssl/a.pem of shop is not the same on node2 as on node1 and node3; the newest copy is on node2",
+    "warning: The file /etc/ssl/a.pem of shop is not the same on node2 as on node1 and node3; the newest copy is on node2, but shop runs on node1",
   ]);
   expect(await findingsAfter(tree, { "/etc/shop/conf.d/new": "" })).toEqual([
-    "warning: The file /etc/shop/conf.d/new of shop is missing on node1 and node3; the newest copy is on node2",
+    "warning: The file /etc/shop/conf.d/new of shop is missing on node1 and node3; the newest copy is on node2, but shop runs on node1",
   ]);
   // The certificate that only node2 names is not missing on the others.
   expect(await findingsAfter(tree, { [MAIN]: "cert /etc/b.pem", "/etc/b.pem": "" })).toHaveLength(
