@@ -143,9 +143,11 @@ export class Drill {
     if (now === null || mover.promoted) return null;
     const ids = new Set([mover, ...followers].flatMap(({ primitives }) => primitives));
     const unproved = new Watch(start.working).unproved(now.working, site.elapsedMs(), ids);
-    const why = firstOf(unproved.filter(({ code }) => code === "work.not-healthy"));
+    const miss = firstOf(unproved.filter(({ code }) => code === "work.not-healthy"));
     const isBack = ({ working }: Snapshot): boolean => nodeOf(mover, placementOf(working)) === from;
-    if (why === null || isBack(now)) return null;
+    if (miss === null || isBack(now)) return null;
+    // After a failed start, the service has only just come to a third node.
+    const why = troubleSince(start.facts, now.facts) ?? miss;
     const written = await lock.edit((cib) =>
       orderMove(cib, { mover, to: from }, lock.leaseEndMs()),
     );

@@ -185,6 +185,12 @@ test("a drill waits for a health check on each node, and fails where that never 
   expect(view.isServed(cluster.queue.nowMs)).toBe(true);
 });
 
+test("a drill names a failed start, and not the check that it has left without a result", async () => {
+  const { cluster, nodes, holder } = new Site({ warmUpMs: 60_000 });
+  cluster.world.script(`${nodes.filter((each) => each !== holder).at(-1)}/web/start`, { rc: 1 });
+  expect(await drillAt(siteOn(cluster, "node3"))).toMatch(/the start of web on node\d failed/);
+});
+
 test.each(["broken", "unplugged"] as const)(
   "no step sends an address to a node that is %s",
   async (fault) => {
