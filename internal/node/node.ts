@@ -248,6 +248,8 @@ export class Node {
         return this.#parts.health.review();
       case "takeovers":
         return this.#parts.takeovers.review();
+      case "reminder":
+        return this.#parts.takeovers.remind();
       case "load":
         return this.#parts.jobLimits.measure();
       case "watchers":

@@ -1,6 +1,6 @@
 /** The known limits whose setup shows in the configuration. Others are checked beside their subject. */
 
-import { earlyAddressOf } from "../../cib/mod.ts";
+import { earlyAddressOf, followedAddressOf } from "../../cib/mod.ts";
 import { onlyBlocksDisks } from "../../fencer/mod.ts";
 import { type Message, nameList, say } from "../../messages/mod.ts";
 import { isSbdAgent } from "../../sbd/mod.ts";
@@ -30,7 +30,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
           !resource.fenceDevice &&
           !resource.isConnection &&
           !resource.top().isClone &&
-          earlyAddressOf(resource.xml) === null,
+          // Only an address that follows its network is announced again after a second copy.
+          !(earlyAddressOf(resource.xml) && followedAddressOf(resource.xml)),
       ).map((found) => ({
         ...found,
         command: ["resource", "meta", found.subject!, "requires=fencing"],

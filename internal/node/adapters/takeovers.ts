@@ -15,6 +15,9 @@ import { parseReport, QUESTION_MS, type Report } from "../../health/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 
+/** Switches limit the rate of ARP packets, so only one address is announced in this time. */
+const REMINDER_MS = 2_000;
+
 /** A start that the DC has ordered. The executor does not know of it yet, so it is no reason for a reset. */
 interface Held {
   address: FollowedAddress;
@@ -33,7 +36,7 @@ export class Takeovers {
   readonly #parts: Parts;
   /** By resource. */
   readonly #held = new Map<string, Held>();
-  /** What this node has started before the fencing, and still runs. */
+  /** What this node has started before the fencing, and still runs. The first is next to be announced. */
   readonly #taken = new Set<string>();
 
   constructor(parts: Parts) {
@@ -109,6 +112,7 @@ export class Takeovers {
     if (outcome === "declined") effects.send({ kind: "acknowledge", transitionKey, ok: false });
     else held.carryOut();
     if (outcome === "silent") this.#taken.add(resource);
+    if (outcome === "silent") effects.setTimer("node:reminder", REMINDER_MS);
     return false;
   }
 
@@ -129,12 +133,23 @@ export class Takeovers {
   }
 
   /** Step 6: a node that has come, gone or been fenced may have had these addresses for a moment. */
-  announce(): void {
-    const { executor, health, membership } = this.#parts;
-    for (const resource of this.#taken) {
+  announce(resources: Iterable<string> = this.#taken): void {
+    const { effects, executor, health, membership } = this.#parts;
+    for (const resource of resources) {
       if (executor.local.isStopped(resource)) this.#taken.delete(resource);
       else if (membership.quorum?.quorate === true) health.announce(resource);
     }
+    if (this.#taken.size > 0) effects.setTimer("node:reminder", REMINDER_MS);
+  }
+
+  /** An absent node may resume, answer for its addresses and be reset, all without a sign in the ring. */
+  remind(): void {
+    const { membership, names } = this.#parts;
+    const [next] = this.#taken;
+    if (next === undefined || membership.nodes().length >= names.configured.length) return;
+    this.#taken.delete(next);
+    this.#taken.add(next);
+    this.announce([next]);
   }
 
   /** Without fencing, no wait would ever end. */
@@ -148,12 +163,15 @@ export class Takeovers {
   #mayRunElsewhere(resource: string): boolean {
     const { cib, membership, names, options } = this.#parts;
     const present = new Set(membership.nodes().map(({ nodeId }) => nodeId));
-    return names.configured.some(({ nodeId, uuid }) => {
-      const state = findNodeState(cib, uuid);
-      if (nodeId === options.nodeId) return false;
-      if (!present.has(nodeId) && state?.get("expected") !== "down") return true;
-      return state !== null && runs(resource)(state);
-    });
+    const isUnfenced = names.configured.some(
+      ({ nodeId, uuid }) =>
+        nodeId !== options.nodeId &&
+        !present.has(nodeId) &&
+        findNodeState(cib, uuid)?.get("expected") !== "down",
+    );
+    // These include the remote nodes.
+    const others = statesOf(cib).filter(({ id }) => id !== String(options.nodeId));
+    return isUnfenced || others.some(runs(resource));
   }
 
   #hasNetwork(resource: string): boolean {

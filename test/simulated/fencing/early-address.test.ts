@@ -59,7 +59,7 @@ test.each([
     expect(siteOf({ nodes, home }).awayS(...lines)).toBeWithin(6.5, 8.5);
 });
 
-test.each(["isolate node2", "pause-ring node2", "pause-engine node2"])(
+test.each(["isolate node2", "pause-ring node2"])(
   "step 3: after '%s', the address stays for as long as its node answers",
   (line) => {
     const { operations, awayS } = siteOf();
@@ -67,6 +67,12 @@ test.each(["isolate node2", "pause-ring node2", "pause-engine node2"])(
     expect(operations.filter((each) => each.startsWith("start"))).toHaveLength(1);
   },
 );
+
+test("step 3: a node whose engine hangs keeps the address until its watchdog resets it", () => {
+  const { site, operations, awayS } = siteOf();
+  expect(awayS("pause-engine node2")).toBeLessThan(8.5);
+  expect([site.resets, operations]).toEqual([["node2"], ["start node1"]]);
+});
 
 test.each(["proxy-arp", "unplug node1 node3"])(
   "step 3: with '%s', it waits for the fencing",
@@ -117,6 +123,26 @@ test("after a pause that is longer than the fencing, the address has moved once"
   cluster.run(10_000);
   expect(operations.filter((each) => each.startsWith("start"))).toEqual(["start node1"]);
   expect(announced.at(-1)).toBeGreaterThan(resetMs);
+});
+
+test("step 6: the address is announced for as long as a node is absent, which may have resumed unseen", () => {
+  const { site, cluster } = siteOf();
+  let count = 0;
+  cluster.world.clients.onAnnounced.push(() => count++);
+  const announcedIn = (spanMs: number): number => {
+    count = 0;
+    cluster.run(spanMs);
+    return count;
+  };
+  site.strike("power-off node2", 70_000);
+  cluster.run(60_000);
+  expect(announcedIn(9_000)).toBeWithin(3, 6);
+  site.admin.modify(
+    "configuration",
+    '<configuration><constraints><rsc_location id="on-node2" score="-1"/></constraints></configuration>',
+  );
+  cluster.run(20_000);
+  expect([cluster.world.where("front1"), announcedIn(20_000)]).toEqual([["node1"], 0]);
 });
 
 test.each(["suspend node2 takes=6000", "pause node2 for 6000", "isolate all for 4000"])(

@@ -617,6 +617,16 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     "requires=fencing",
   ],
   [
+    "starts-without-fencing",
+    {
+      resources: service(
+        "front",
+        pairs("instance_attributes", "ip=192.0.2.1") + meta("requires=quorum"),
+      ).replace('"svc"', '"IPaddr2"'),
+    },
+    "requires=fencing",
+  ],
+  [
     "data-with-short-token",
     {
       resources: service("web").replace('"svc"', '"Filesystem"'),
