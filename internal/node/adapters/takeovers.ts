@@ -36,7 +36,7 @@ export class Takeovers {
   readonly #parts: Parts;
   /** By resource. */
   readonly #held = new Map<string, Held>();
-  /** What this node has started before the fencing, and still runs. The first is next to be announced. */
+  /** What this node has started while another was absent, and still runs. The first is next to be announced. */
   readonly #taken = new Set<string>();
 
   constructor(parts: Parts) {
@@ -50,7 +50,12 @@ export class Takeovers {
     carryOut: () => void,
   ): boolean {
     const address = this.#addressOf(resource);
-    if (address === null || !this.#mayRunElsewhere(resource)) return false;
+    if (address === null) return false;
+    if (!this.#mayRunElsewhere(resource)) {
+      // A node that counts as fenced may only be paused, or have been confirmed by mistake.
+      if (this.#isNodeAbsent()) this.#take(resource);
+      return false;
+    }
     this.#end(resource, "declined");
     const [members, sinceMs] = [this.#members(), this.#parts.now.monotonicMs];
     const start = { address, transitionKey, carryOut, members, sinceMs, timeoutMs };
@@ -111,9 +116,18 @@ export class Takeovers {
     effects.record({ kind: "address-awaited", ...wait, ...(obstacle && { obstacle }) });
     if (outcome === "declined") effects.send({ kind: "acknowledge", transitionKey, ok: false });
     else held.carryOut();
-    if (outcome === "silent") this.#taken.add(resource);
-    if (outcome === "silent") effects.setTimer("node:reminder", REMINDER_MS);
+    if (outcome !== "declined") this.#take(resource);
     return false;
+  }
+
+  #take(resource: string): void {
+    this.#taken.add(resource);
+    this.#parts.effects.setTimer("node:reminder", REMINDER_MS);
+  }
+
+  #isNodeAbsent(): boolean {
+    const { membership, names } = this.#parts;
+    return membership.nodes().length < names.configured.length;
   }
 
   /**
@@ -144,9 +158,8 @@ export class Takeovers {
 
   /** An absent node may resume, answer for its addresses and be reset, all without a sign in the ring. */
   remind(): void {
-    const { membership, names } = this.#parts;
     const [next] = this.#taken;
-    if (next === undefined || membership.nodes().length >= names.configured.length) return;
+    if (next === undefined || !this.#isNodeAbsent()) return;
     this.#taken.delete(next);
     this.#taken.add(next);
     this.announce([next]);

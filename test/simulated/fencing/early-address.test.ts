@@ -166,3 +166,13 @@ test("a planned move asks nothing", () => {
   expect(awayS("standby node2 on")).toBeLessThan(0.2);
   expect(cluster.log.join()).not.toContain("asked for");
 });
+
+test("step 6: an address is also announced if its node was confirmed as off by mistake", () => {
+  const { site, cluster } = siteOf();
+  let lastMs = 0;
+  cluster.world.clients.onAnnounced.push(() => (lastMs = cluster.queue.nowMs));
+  const beginMs = cluster.queue.nowMs;
+  site.strike("confirm node2", 60_000);
+  cluster.run(20_000);
+  expect(lastMs - beginMs).toBeGreaterThan(15_000);
+});
