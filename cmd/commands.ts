@@ -38,6 +38,12 @@ export const commands: Record<string, Command> = {
     subcommand: true,
     steps: ["change"],
   },
+  availability: {
+    summary: "shows for how long each service did not serve, and why",
+    load: () => import("./availability/main.ts"),
+    subcommand: true,
+    steps: [],
+  },
   complete: {
     summary: "prints candidates for the shell's tab completion",
     load: () => import("./complete/main.ts"),

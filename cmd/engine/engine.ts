@@ -12,11 +12,17 @@ import {
 } from "../../internal/command-support/daemon/mod.ts";
 import { fenceAgentInfo, forcedStarts } from "../../internal/host/agents/mod.ts";
 import { notifySupervisor, panic, restartAtStandstill } from "../../internal/host/daemon/mod.ts";
-import { CibStorage, cibText, EngineHost, EngineJournal } from "../../internal/host/engine/mod.ts";
+import {
+  CibStorage,
+  cibText,
+  EngineHost,
+  EngineJournal,
+  lastProbeMs,
+} from "../../internal/host/engine/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
 import { localZone, now, Paths, random, underRoot, within } from "../../internal/host/os/mod.ts";
 import { RemoteConnections } from "../../internal/host/remote/mod.ts";
-import { checkRefresher } from "./check-refresh.ts";
+import { chore, keepingRecord } from "./chores.ts";
 import { CrmshHistory } from "./crmsh-history.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
 import { searchThread } from "./search-thread.ts";
@@ -46,10 +52,10 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
     ringSocket: underRoot(Paths.ringSocket),
     engineSocket: underRoot(Paths.engineSocket),
     group: "muster",
-    log: history.following(log),
+    log: keepingRecord(history.following(log), chore(agents, "keepRecord")),
     saveCib: (stored) => cibDisk.run({ type: "cib", folder, cib: cibText(stored) }),
     probeDisk: () => cibDisk.run({ type: "probe", folder: underRoot(Paths.eventFolder) }),
-    refreshCheck: checkRefresher(agents),
+    refreshCheck: chore(agents, "refreshCheck"),
     storeCheck,
     storePassedChecks: (checks) =>
       cibDisk.run({ type: "file", path: passedChecks, text: checks.join("\n") }),
@@ -82,6 +88,7 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
       startedAt: now(),
       uptimeMs: () => uptime() * 1000,
       lastEngineLeftServices,
+      lastAliveMs: lastProbeMs(underRoot(Paths.eventFolder)),
       journal: journal.read(),
       passedChecks: (
         await Bun.file(passedChecks)

@@ -106,6 +106,7 @@ ${row("muster init NODE...", "make a cluster of your servers; see 'help install'
 ${row("muster example", "print a first service for 'muster apply'")}
 On a cluster:
 ${row("muster status", "is all well, and what happened last night?")}\
+${row("muster availability", "for how long did each service not serve?")}\
 ${row("muster check", "would failover work?")}\
 ${row("muster drill", "prove it: move each service, or fence a node")}\
 ${row("muster move SERVICE", "also restart, reload, sync, stop, start, maintenance")}\

@@ -6,7 +6,7 @@ import {
   ownPart,
   partJson,
   readIncident,
-  recentPart,
+  recentParts,
   saveIncident,
 } from "../../internal/command-support/incident/mod.ts";
 import {
@@ -46,7 +46,7 @@ export const main = ownCommand({
   forms: {
     timeline: form({
       about:
-        "Shows which service was down, when and why, from this node's files; then every event.",
+        "Shows which service was down, when and why, from the files of all nodes that answer; then every event.",
       options: {
         ...ACCEPTED,
         ...BRIEF,
@@ -145,10 +145,12 @@ async function showChanges({ json, hours }: Options): Promise<void> {
 
 async function showTimeline({ brief, json, hours = "24" }: Options): Promise<void> {
   const [sinceMs, nowMs] = [hoursAgo(hours), Date.now()];
-  const part = await recentPart(sinceMs);
-  const facts = timelineFactsOf([part], nowMs);
+  const { own, parts, missing } = await recentParts(sinceMs);
+  const facts = timelineFactsOf(parts, nowMs);
+  facts.clock.offset = own.clock?.zone[0]?.offset ?? facts.clock.offset;
   facts.remarks.push(
-    ...(part.leftOut ?? []).map((text) => say("left-out", { what: say("english", { text }) })),
+    ...missing.map(({ node, why }) => say("no-part", { node, why })),
+    ...(own.leftOut ?? []).map((text) => say("left-out", { what: say("english", { text }) })),
   );
   if ((await engineName()) === null) facts.remarks.push(say("not-running-here"));
   const timeline = timelineOf(facts, sinceMs);

@@ -12,6 +12,7 @@ import {
   ownPart,
   partsOf,
   peerPart,
+  recentPart,
   saveIncident,
 } from "../../internal/command-support/incident/mod.ts";
 import { requireSandbox, type Sandbox } from "../../internal/command-support/sandbox/mod.ts";
@@ -75,6 +76,12 @@ export async function log({
     output: output.map(({ text }) => text).slice(-most),
     outputProblems: printed.problems,
   };
+}
+
+/** For another node's timeline. */
+export async function partSince(sinceMs: number): Promise<Part> {
+  await requireWholeView();
+  return recentPart(sinceMs);
 }
 
 /** The file of `muster incident save`, in base 64. */

@@ -15,6 +15,12 @@ pcsd starts this for its page and API, in its caller's name. It reads and prints
 may change: scripts use the API ('muster help api'), people 'muster top'.
 `;
 
+function availability(): Promise<
+  typeof import("../../internal/command-support/availability/mod.ts")
+> {
+  return import("../../internal/command-support/availability/mod.ts");
+}
+
 const ANSWERS: {
   [Name in keyof Questions]: (input: Questions[Name][0]) => Promise<Questions[Name][1]>;
 } = {
@@ -57,6 +63,11 @@ const ANSWERS: {
     (await import("../../internal/command-support/init/mod.ts")).watchdogReport(),
   recheck: async () => (await import("../../internal/command-support/check/mod.ts")).recheck(),
   incident: async () => (await import("./logs.ts")).incident(),
+  availability: async (period) => (await (await availability()).readAvailability(period)).report,
+  lanes: async (period) => (await availability()).readHistory(period),
+  ownRecord: async (request) => (await availability()).ownRecord(request),
+  keepRecord: async () => (await availability()).keepRecord(),
+  recentPart: async ({ sinceMs }) => (await import("./logs.ts")).partSince(sinceMs),
   metrics: async () => (await import("./metrics/collect.ts")).collectMetrics(),
 };
 

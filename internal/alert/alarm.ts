@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { knownAgent } from "../cib/mod.ts";
 import type { Look } from "../node/mod.ts";
-import { type Finding, isOfCheck, type Overview, partOf, rowOf } from "../status/mod.ts";
+import { type Finding, isOfCheck, isOnline, type Overview, partOf, rowOf } from "../status/mod.ts";
 import { Unheard } from "./unheard.ts";
 
 /** A change counts when a second look finds it at least this much later. */
@@ -26,6 +26,8 @@ const Problem = z.object({
   text: z.string(),
   /** It is a finding of `muster check`. */
   checked: z.boolean(),
+  /** The nodes that had not answered the check when it last found this, if there were any. */
+  unasked: z.array(z.string()).optional(),
   /** Its level at the last look, since when it has that, and the level that the recipient knows of. */
   level: z.number(),
   sinceMs: z.number(),
@@ -189,6 +191,15 @@ function levelOf(found: Finding | undefined, overview: Overview): number {
   return found.severity === "critical" && partOf(found, overview) === "services" ? DOWN : AT_RISK;
 }
 
+/** The nodes that have not answered the check. What it has found on them before is unknown, and not over. */
+function unaskedNodes({ nodes, findings }: Overview): string[] {
+  const silent = findings.filter((each) => isOfCheck(each) && each.trait === "incomplete");
+  return [
+    ...nodes.flatMap((node) => (isOnline(node) ? [] : node.name)),
+    ...silent.flatMap((each) => each.nodes),
+  ];
+}
+
 function updated(
   known: Problem[],
   present: Map<string, Finding>,
@@ -208,13 +219,21 @@ function updated(
       serving || disabled || keptUnpromoted ? [] : id,
     ),
   );
-  const all = [...known, ...fresh].map((problem): Problem => {
-    const found = present.get(problem.key);
+  const unasked = unaskedNodes(overview);
+  const all = [...known, ...fresh].map((earlier): Problem => {
+    const found = present.get(earlier.key);
+    const problem =
+      earlier.checked && found
+        ? { ...earlier, unasked: unasked.length > 0 ? unasked : undefined }
+        : earlier;
     const level = levelOf(found, overview);
     // A problem is not over while it cannot be seen, or while its resource is down or only just starting.
     const isUnknown =
       overview.engine !== "running" ||
       (problem.checked && !isChecked) ||
+      (problem.checked &&
+        !hidden.has(problem.key) &&
+        unasked.some((node) => !problem.unasked?.includes(node))) ||
       (found === undefined &&
         !hidden.has(problem.key) &&
         down.has(problem.key.replace(/^.*?:/, ""))) ||
@@ -225,8 +244,8 @@ function updated(
     const wasSteady = lasts(problem, FLAPPING_MS, nowMs);
     if (problem.level === NONE && wasSteady)
       return { ...problem, ...blank(nowMs), checked: problem.checked, level };
-    const earlier = wasSteady ? 0 : (problem.returns ?? 0);
-    const returns = problem.returns === null ? null : earlier + Number(problem.level === NONE);
+    const before = wasSteady ? 0 : (problem.returns ?? 0);
+    const returns = problem.returns === null ? null : before + Number(problem.level === NONE);
     return { ...problem, level, sinceMs: nowMs, accepted: false, workMs: undefined, returns };
   });
   // Many findings about the configuration must not leave a fault without room.

@@ -19,7 +19,13 @@ function event<Kind extends string, Shape extends z.ZodRawShape>(
 
 const ClusterEvent = z.discriminatedUnion("kind", [
   // `restarted`: the engine before it crashed, and the machine has not booted since.
-  event("engine-started", { node, id: number, restarted: flag.optional() }),
+  // `lastAliveMs`: the engine before it still ran at that time.
+  event("engine-started", {
+    node,
+    id: number,
+    restarted: flag.optional(),
+    lastAliveMs: number.optional(),
+  }),
   event("engine-stopping", {}),
   event("engine-stopped", {}),
   event("stop-escalated", {}),

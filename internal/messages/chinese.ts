@@ -129,6 +129,14 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   "one-started-unfenced": "{resources} 在未隔离 {node} 的情况下被启动",
   "several-started-unfenced": "{resources} 在未隔离 {node} 的情况下被启动",
 
+  // The record of availability
+  "availability.cause-not-kept": "原因未保留",
+  "availability.found-down": "重新能够观察集群时，它未在运行",
+  "availability.node-offline": "该节点不在集群中",
+  "availability.node-standby": "该节点处于待机状态",
+  "availability.node-stopped": "该节点上的集群已停止",
+  "availability.stopped": "管理员已停止它或它所依赖的资源",
+
   // Causes
   probably: "可能是：{cause}",
   silent: "{node} 停止响应（断电、崩溃或网络故障）",
@@ -211,6 +219,7 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   "no-log": "{node} 没有 pacemaker.log（见 PCMK_logfile），且不读取 journal：中断记录可能缺失。",
   "events-dropped": "{node} 在 {time} 之前未能写入全部事件：中断记录可能缺失。",
   "damaged-input": "{node} 的 {file} 已损坏，未被采用：{reason}",
+  "no-part": "未能询问 {node}（{why}），因此缺少仅由它记录的内容",
   "left-out": "未包含：{what}",
   "not-running-here":
     "集群未在此节点上运行，因此缺少其停止后的事件。'muster incident save' 可收集所有节点的日志。",

@@ -135,6 +135,14 @@ export const ENGLISH = {
   "one-started-unfenced": "{resources} was started without a fencing of {node}",
   "several-started-unfenced": "{resources} were started without a fencing of {node}",
 
+  // The record of availability
+  "availability.cause-not-kept": "the cause was not kept",
+  "availability.found-down": "it was not running when the cluster could be seen again",
+  "availability.node-offline": "the node was not in the cluster",
+  "availability.node-standby": "the node was in standby",
+  "availability.node-stopped": "the cluster was stopped on this node",
+  "availability.stopped": "an administrator had stopped it, or something that it needs",
+
   // Causes
   probably: "probably: {cause}",
   silent: "{node} stopped answering (power, crash or network)",
@@ -225,7 +233,7 @@ export const ENGLISH = {
   "ask-all-nodes":
     "for more about the cause, run 'muster incident timeline' on the node that was the DC then; 'muster incident save' collects the files of all nodes",
   "ask-dc":
-    "the cause is in the files of {node}, which was the DC; run 'muster incident save' again when that node answers",
+    "the cause is in the files of {node}, which was the DC; ask again when that node answers",
 
   // Remarks on a timeline
   "ask-others":
@@ -239,6 +247,7 @@ export const ENGLISH = {
     "{node} has no pacemaker.log (see PCMK_logfile), and the journal is not read: outages may be missing.",
   "events-dropped": "{node} could not write all its events before {time}: outages may be missing.",
   "damaged-input": "{file} of {node} is damaged and left out: {reason}",
+  "no-part": "{node} has not been heard ({why}), so what only it has recorded is missing",
   "left-out": "Left out: {what}",
   "not-running-here":
     "The cluster is not running on this node, so events since it stopped are missing. 'muster incident save' collects the logs of all nodes.",

@@ -90,6 +90,16 @@ export function hasCode(value: Value, codes: readonly Code[]): boolean {
   );
 }
 
+/** Whether this release can put it into words. A stored message may stem from a later one. */
+export function isKnown(value: unknown): value is Message {
+  const isValue = (each: unknown): boolean =>
+    Array.isArray(each) ? each.every(isValue) : typeof each !== "object" || isKnown(each);
+  const { code = "", values } = (value ?? {}) as Partial<Message>;
+  return (
+    Object.hasOwn(ENGLISH, code) && values instanceof Object && Object.values(values).every(isValue)
+  );
+}
+
 /** A sentence that has no code yet becomes a message with the code `english`. */
 export function asMessage(said: string | Message): Message {
   return typeof said === "string"

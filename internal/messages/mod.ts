@@ -6,6 +6,7 @@ export {
   distinct,
   english,
   hasCode,
+  isKnown,
   joined,
   type Message,
   mentions,

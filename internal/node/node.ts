@@ -165,7 +165,13 @@ export class Node {
   #start(): void {
     const { effects, fencer, options } = this.#parts;
     const { nodeName: node, nodeId: id, lastEngineLeftServices: restarted } = options;
-    effects.record({ kind: "engine-started", node, id, restarted });
+    effects.record({
+      kind: "engine-started",
+      node,
+      id,
+      restarted,
+      lastAliveMs: options.lastAliveMs,
+    });
     this.#parts.lease.configure();
     fencer.startWatchdog();
   }

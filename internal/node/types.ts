@@ -180,6 +180,8 @@ export interface NodeOptions {
   uptimeMs: () => number;
   /** An engine before this one ended without having stopped everything. */
   lastEngineLeftServices: boolean;
+  /** The wall clock at the last sign of life of the engine before this one. */
+  lastAliveMs?: number | undefined;
   /** What that engine has noted; empty without one. */
   journal: ReadonlyMap<string, unknown>;
   /** The health checks that have passed on some node. */

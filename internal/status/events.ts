@@ -19,7 +19,7 @@ export const Change = Overview.pick({
   .meta({ id: "Change" });
 export type Change = z.infer<typeof Change>;
 
-/** Null where nothing differs but the ring's timing, which never rests. */
+/** Null where nothing differs but the ring's timing and the days, which never rest. */
 export function changeBetween(before: Overview, after: Overview, at: number): Change | null {
   if (withoutTiming(before) === withoutTiming(after)) return null;
   const { engine, health, verdict, quorate, dc, cibVersion } = after;
@@ -44,7 +44,7 @@ export function changeBetween(before: Overview, after: Overview, at: number): Ch
 }
 
 function withoutTiming(overview: Overview): string {
-  return JSON.stringify({ ...overview, ring: { ...overview.ring, timing: null } });
+  return JSON.stringify({ ...overview, days: null, ring: { ...overview.ring, timing: null } });
 }
 
 function onlyIn<T>(these: T[], others: T[]): T[] {

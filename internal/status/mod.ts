@@ -4,6 +4,7 @@ export {
   acknowledgements,
   setAcknowledgement,
 } from "./acknowledged.ts";
+export { Availability, AvailabilityRequest, type History, RecordRequest } from "./availability.ts";
 export { ofChecks } from "./check-findings.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
@@ -16,8 +17,10 @@ export { addressesOnLink, endsOf, loseNetwork, stranded } from "./link-addresses
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";
+export { narrowedTo } from "./narrowed.ts";
 export { failuresSince, failureText } from "./new-failures.ts";
 export { failuresOf, historyOf, pendingOperations, selectHistory } from "./operations.ts";
+export { Gate, type OrderResult } from "./orders.ts";
 export { Outages } from "./outages.ts";
 export { judgePartialView, withinSight } from "./partial-view.ts";
 export { primariesOf, type StartOrder, startOrderOf } from "./prerequisites.ts";
@@ -29,6 +32,6 @@ export { nounOf } from "./resource-findings.ts";
 export { isSteady, monitorAddition, serves } from "./resources.ts";
 export { curedIn, resourcesDown } from "./resources-down.ts";
 export { withNodeNames } from "./ring-names.ts";
-export { nodesOf, partsOf, serviceState, stoppedBy } from "./services.ts";
+export { judgedParts, nodesOf, partsOf, serviceState, stoppedBy } from "./services.ts";
 export { predictSplit } from "./split.ts";
 export { leavesUnknown, partOf, VERDICT_CODES, verdictOf } from "./verdict.ts";

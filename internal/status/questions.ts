@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { Limits } from "../base/mod.ts";
 import type { MachineQuestion, PortQuestion } from "../init/mod.ts";
+import type { Availability, AvailabilityRequest, History, RecordRequest } from "./availability.ts";
 import type {
   AgentDescription,
   Configuration,
@@ -257,6 +258,9 @@ export const ReportRequest = z.object({
 /** For the built-in alert: what the node has seen since its last engine was cut off, if that was after `afterMs`. */
 export const IncidentsRequest = z.object({ node: Id, afterMs: z.number() });
 
+/** For the timeline: a node's events and documents from that time on. */
+export const PartRequest = z.object({ sinceMs: z.number() });
+
 /** An init script can be named by its path, which would tell of any file. */
 export const AgentsRequest = z.object({
   agents: z.array(Id.regex(/^(?!.*(:\/|\.\.))/)).max(1_000),
@@ -310,5 +314,10 @@ export interface Questions {
   watchdogReport: [input: object, answer: object];
   recheck: [input: null, answer: boolean];
   incident: [input: null, answer: string];
+  availability: [input: AvailabilityRequest, answer: Availability];
+  lanes: [input: AvailabilityRequest, answer: History];
+  ownRecord: [input: RecordRequest, answer: string[]];
+  keepRecord: [input: null, answer: boolean];
+  recentPart: [input: z.infer<typeof PartRequest>, answer: object];
   metrics: [input: null, answer: string];
 }

@@ -51,9 +51,7 @@ export function serviceState(
   const [main, programs] = [among(service.main), among(...service.programs)];
   const addresses = service.addresses.map((each) => ({ ...each, nodes: nodesOf(among(each.id)) }));
   const [nodes, promoted] = [nodesOf(main), nodesOf(main, true)];
-  const isWanted = (part: ResourceState): boolean => stoppedBy(known, part) === undefined;
-  const rests = programs.length > 0 && !programs.some(isWanted);
-  const judged = rests ? programs : parts.filter(isWanted);
+  const { judged, rests } = judgedParts(known, parts, programs);
   const addressNodes = [...new Set(addresses.flatMap((each) => each.nodes))].sort();
   const clientNodes = kind === "cloned" && addresses.length > 0 ? addressNodes : nodes;
   const isServing =
@@ -74,6 +72,17 @@ export function serviceState(
     needs: rests && programs.every(({ disabled }) => disabled) ? [] : [...new Set(needs)],
     managed: parts.every(({ managed }) => managed),
   };
+}
+
+/** The parts that have to run for a service to serve. It `rests` if an administrator has stopped all its programs. */
+export function judgedParts(
+  known: Known,
+  parts: ResourceState[],
+  programs: ResourceState[],
+): { judged: ResourceState[]; rests: boolean } {
+  const isWanted = (part: ResourceState): boolean => stoppedBy(known, part) === undefined;
+  const rests = programs.length > 0 && !programs.some(isWanted);
+  return { judged: rests ? programs : parts.filter(isWanted), rests };
 }
 
 /** A bundle serves while one of its replicas does. */

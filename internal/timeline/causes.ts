@@ -76,7 +76,9 @@ export class Causes {
       return { atMs: untilMs, message: say("by-time"), remedy: [], isFault: false };
     const certain = this.#likeliest(sinceUp, gap) ?? this.#likeliest(fresh, gap);
     if (certain !== undefined) return certain;
-    const last = this.#standingCause(gap) ?? since(untilMs - LOOK_BACK_MS).at(-1);
+    const last =
+      this.#standingCause(gap) ??
+      since(untilMs - LOOK_BACK_MS).findLast((each) => !this.#isOfAnother(each, gap));
     // Without the decision, or with nothing new in it, only the order of events is known.
     const remedy = decidedMs === undefined ? this.#whomToAsk(untilMs) : [];
     if (last !== undefined) return { ...last, isGuess: true, remedy: [...last.remedy, ...remedy] };
@@ -127,9 +129,20 @@ export class Causes {
     return last?.atMs ?? -Infinity;
   }
 
-  #likeliest(causes: Cause[], { resource, node }: Gap): Cause | undefined {
+  /** The fault of a resource that nothing ties to this one. A failed stop can cost the node, and so concerns all. */
+  #isOfAnother({ failure, message }: Cause, { resource, node }: Gap): boolean {
+    const isOfCheck = message.code === "service-check-failed";
+    const id = isOfCheck ? String(message.values["resource"]) : failure?.resource;
+    const [own, other] = [resource, id].map((each) => this.#facts.places.get(each ?? "")?.family);
+    return !!own && !!other && own !== other && id !== node && failure?.task !== "stop";
+  }
+
+  #likeliest(causes: Cause[], gap: Gap): Cause | undefined {
+    const { resource, node } = gap;
     const ids = this.#facts.places.get(resource)?.ids ?? [resource];
-    const weight = ({ message, isFault, change, scoreOf }: Cause): number => {
+    const weight = (cause: Cause): number => {
+      const { message, isFault, change, scoreOf } = cause;
+      if (this.#isOfAnother(cause, gap)) return -1;
       // Another resource's promotion score matters only to what is tied to its promoted role, so almost any other cause is likelier.
       if (scoreOf !== undefined && !ids.includes(scoreOf)) return 0.5;
       const edited = change?.edits.flatMap(({ names }) => names) ?? [];

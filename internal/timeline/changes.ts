@@ -1,5 +1,6 @@
 /** Who changed what: the logs tell who and when, the saved configurations what. */
 
+import { needsIn } from "../cib/mod.ts";
 import { asMessage, distinct, type Message, say, someOf } from "../messages/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import { byTime, is } from "./line.ts";
@@ -30,6 +31,8 @@ export interface Place {
   group: string | null;
   /** Its own id and those of all that hold it. */
   ids: string[];
+  /** The same for all resources that groups and constraints tie together. */
+  family: string;
   isFenceDevice: boolean;
   isCloned: boolean;
   /** In any version at hand. */
@@ -64,6 +67,7 @@ export function historyOf(
   const places = new Map<string, Place>();
   let settings: Settings | null = null;
   let before: Saved | undefined;
+  let newest: Element | null = null;
   let earlier: Version["variants"] = new Map();
   /** Who made versions that were not kept: their edits show in the next that was. */
   let authors: Message[] = [];
@@ -88,15 +92,30 @@ export function historyOf(
       });
     for (const primitive of cib.descendants("primitive"))
       places.set(primitive.id, placeOf(primitive, places.get(primitive.id), version.atMs));
-    [settings, earlier, before] = [next, variants, saved];
+    [settings, earlier, before, newest] = [next, variants, saved, cib.first("configuration")];
     authors = [];
   }
   noteUnclonings(places, log);
+  if (newest !== null) joinFamilies(places, newest);
   return {
     changes: changes.sort(byTime),
     settings: settings ?? new Map(),
     places,
   };
+}
+
+function joinFamilies(places: Map<string, Place>, configuration: Element): void {
+  const joined = new Map<string, string>();
+  const headOfFamily = (id: string): string => {
+    let head = id;
+    while (joined.has(head)) head = joined.get(head)!;
+    return head;
+  };
+  for (const { dependent, needed } of needsIn(configuration)) {
+    const [one, other] = [headOfFamily(dependent), headOfFamily(needed)];
+    if (one !== other) joined.set(one, other);
+  }
+  for (const place of places.values()) place.family = headOfFamily(place.family);
 }
 
 /** The events tell of them also where the earlier configurations are not at hand. */
@@ -238,6 +257,7 @@ function placeOf(primitive: Element, earlier: Place | undefined, atMs: number): 
     newLimits,
     group: primitive.ancestor("group")?.id ?? null,
     ids: [primitive.id, ...holders],
+    family: holders.at(-1) ?? primitive.id,
     isFenceDevice: primitive.get("class") === "stonith",
     isCloned,
     wasCloned: isCloned || earlier?.wasCloned === true,

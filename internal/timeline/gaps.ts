@@ -5,7 +5,7 @@ import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, is, type Line, type LineOf } from "./line.ts";
 import type { Loss } from "./losses.ts";
-import { confirmsStopped, type Operation, showsPromoted } from "./operations.ts";
+import { confirmsStopped, type Operation, showsPromoted, showsUp } from "./operations.ts";
 import { type OtherInstances, otherInstancesOf } from "./other-instances.ts";
 import type { PowerCut } from "./power-cuts.ts";
 import type { Instance, Snapshot } from "./snapshot.ts";
@@ -42,7 +42,6 @@ const SETTLED_MS = 1_000;
 /** What a node stops this soon after a check has failed there is taken to have been useless since. */
 const CURE_MS = 15_000;
 const GOING_DOWN = new Set(["stop", "demote"]);
-const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
 
 export function gapsOf(facts: Facts): Gap[] {
   const { operations, losses, decisions } = facts;
@@ -226,10 +225,8 @@ class Tracker {
       if (task === "start" || task === "promote") this.#missFrom(operation);
       for (const service of task === "demote" ? [role] : [role, this.#service(resource, false)])
         if (!endsOneOfSeveral(service, operation)) this.#down(service, node, atMs, ending);
-    } else if (phase === "ended" && COMING_UP.has(task) && !confirmsStopped(operation)) {
-      const promoted = task === "promote" || showsPromoted(operation);
-      this.up({ resource, node, promoted }, atMs, operation.instance);
-    }
+    } else if (showsUp(operation, false))
+      this.up({ resource, node, promoted: showsUp(operation, true) }, atMs, operation.instance);
   }
 
   /** A start or promotion has failed, of what ran nowhere and was not missed so far. */

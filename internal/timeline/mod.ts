@@ -1,12 +1,17 @@
 export { changeHistory } from "./change-history.ts";
 export { type Decision, wasNotBegun } from "./decisions.ts";
+export { type Downtime, downtimesOf } from "./downtimes.ts";
 export { type Facts, timelineFactsOf } from "./facts.ts";
 export { downtimeText, incidentsOf, withSentences } from "./incidents.ts";
 export { lastRunOf } from "./last-run.ts";
+export { instancesFound, is, type Line } from "./line.ts";
 export { linesOf } from "./log-lines.ts";
+export { type Operation, showsUp } from "./operations.ts";
 export { absencesSince } from "./outages.ts";
 export { settingsOf } from "./settings.ts";
 export { isOfEngine } from "./stored-times.ts";
 export { eventLines, outageLines, stamp } from "./text.ts";
 export { timelineOf } from "./timeline.ts";
+export { ofLoss } from "./triggers.ts";
 export type * from "./types.ts";
+export { durationText } from "./words.ts";

@@ -18,6 +18,15 @@ export function showsPromoted({ rc }: Operation): boolean {
   return rc === Ocf.promoted || rc === DEGRADED_PROMOTED;
 }
 
+const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
+
+/** Whether it shows that its resource runs on its node, or with `promoted`, that it has this role there. */
+export function showsUp(operation: Operation, promoted: boolean): boolean {
+  const { phase, task } = operation;
+  if (phase !== "ended" || !COMING_UP.has(task) || confirmsStopped(operation)) return false;
+  return !promoted || task === "promote" || showsPromoted(operation);
+}
+
 /** As a monitor of the stopped role does on every other node. */
 export function confirmsStopped({ phase, rc }: Operation): boolean {
   return phase === "ended" && rc === Ocf.notRunning;

@@ -3,10 +3,11 @@ import editing from "./assets/editing.css" with { type: "text" };
 import frame from "./assets/frame.css" with { type: "text" };
 import icon from "./assets/icon.svg" with { type: "text" };
 import script from "./assets/live.js" with { type: "text" };
+import services from "./assets/services.css" with { type: "text" };
 import views from "./assets/views.css" with { type: "text" };
 
 export const ASSETS = {
-  "page.css": { text: frame + views + editing, type: "text/css" },
+  "page.css": { text: frame + views + editing + services, type: "text/css" },
   "live.js": { text: script, type: "text/javascript" },
   "icon.svg": { text: icon, type: "image/svg+xml" },
 };

@@ -182,17 +182,7 @@ export const CHINESE_EDITING = {
   "The ACLs give you read access only": "ACL 只允许您读取，不允许更改",
   "Back to the configuration": "返回配置",
   Move: "迁移",
-  "Move {0}": "迁移 {0}",
-  "Move and keep there": "迁移并保持",
-  "Switch over": "切换",
-  "Switch {0} over": "切换 {0}",
-  "Switch over and keep there": "切换并保持",
   "to {0}": "到 {0}",
-  "Keeping it there leaves a constraint, which stays until you clear the move.":
-    "“保持”会留下一条约束，直到您清除此次迁移。",
-  "The resource would move back at once": "它会立即迁回",
-  "The cluster prefers another node for this resource. A constraint can keep the resource on the new node until you clear the move.":
-    "集群更倾向于另一个节点。可用约束让它留在新节点，直到您清除此次迁移。",
   Fence: "隔离",
   "This rule is mandatory, and takes no score": "此规则是强制性的，不接受分数",
   "Choose a rule that is a preference, or leave the score empty.":

@@ -1,8 +1,10 @@
 import { CHINESE_EDITING } from "./chinese-editing.ts";
+import { CHINESE_SERVICES } from "./chinese-services.ts";
 
 /** The page's phrases in simplified Chinese, by their English. */
 export const CHINESE = {
   ...CHINESE_EDITING,
+  ...CHINESE_SERVICES,
 
   // Frame
   Overview: "总览",
@@ -105,7 +107,6 @@ export const CHINESE = {
     "集群既不能承受节点故障，也不能承受仲裁服务器的故障。",
 
   // Overview
-  "{0} of {1} resources in service": "{0}/{1} 个资源在服务",
   "{0} of {1} nodes online": "{0}/{1} 个节点在线",
   "has quorum": "达到法定票数",
   "no quorum": "未达法定票数",
@@ -146,8 +147,6 @@ export const CHINESE = {
   "{0} of {1} on {2}": "在 {2} 上{0} {1}",
   "What if it fails?": "如果它故障？",
   Restart: "重启",
-  Enable: "启用",
-  Disable: "禁用",
   Manage: "恢复管理",
   "Clean up": "清理",
   "Why {0} runs nowhere": "为什么 {0} 无处运行",
@@ -190,7 +189,6 @@ export const CHINESE = {
   "Last 24 hours": "最近 24 小时",
   "Last week": "最近一周",
   Outages: "服务中断",
-  "This node has no record of an outage in this period.": "此节点的文件中没有记录。",
   "Events, newest first": "事件（最新在前）",
   "still down": "仍未恢复",
   deleted: "已删除",

@@ -9,8 +9,8 @@ export interface Frame {
   theme: "auto" | "dark" | "light";
   user: string | null;
   mayChange: boolean;
-  /** Whether the reader may download an incident file, which has the parts of all nodes. */
-  mayDownloadIncident: boolean;
+  /** The reader's further rights: `grant` may change the ACLs, and `full` is root's. */
+  rights: readonly ("grant" | "full")[];
   /** The cluster's name; null for a reader who may not know it. */
   cluster: string | null;
   inSandbox: boolean;

@@ -7,6 +7,7 @@ import { calmHeadline } from "./summary.ts";
 
 const TABS = [
   ["/", "Overview"],
+  ["/ui/resources", "Resources"],
   ["/ui/configuration", "Configuration"],
   ["/ui/timeline", "Timeline"],
   ["/ui/what-if", "What if"],

@@ -88,7 +88,7 @@ export const Table: FC<{ heads: Phrase[]; rows: Child[][] }> = ({ heads, rows })
     </div>
   );
 
-export function addressOf(kind: "node" | "resource", name: string): string {
+export function addressOf(kind: "node" | "resource" | "service", name: string): string {
   return `/ui/${kind}s/${encodeURIComponent(name)}`;
 }
 
@@ -98,6 +98,10 @@ export const NodeLink: FC<{ name: string }> = ({ name }) => (
 
 export const ResourceLink: FC<{ id: string }> = ({ id }) => (
   <a href={addressOf("resource", id)}>{id}</a>
+);
+
+export const ServiceLink: FC<{ name: string }> = ({ name }) => (
+  <a href={addressOf("service", name)}>{name}</a>
 );
 
 export const WhatIfLink: FC<Omit<Supposition, "link"> & { label: Phrase }> = ({
@@ -171,7 +175,7 @@ export const LogLink: FC<{
   ) : null;
 
 export const IncidentButton: FC = () =>
-  useFrame().mayDownloadIncident ? (
+  useFrame().rights.includes("full") ? (
     <form method="post" action="/ui/incident">
       <button type="submit">{t("Download the incident file")}</button>
     </form>
@@ -180,17 +184,25 @@ export const IncidentButton: FC = () =>
 /** What the reader has searched for, and which page of the result is shown. */
 export type Selection = { find: string; page: number };
 
-export const Search: FC<{ find: string }> = ({ find }) => (
+/** `kept` are further parameters of the page, which a search or another page leaves as they are. */
+export const Search: FC<{ find: string; label?: Phrase; kept?: Record<string, string> }> = ({
+  find,
+  label = "Find a resource",
+  kept = {},
+}) => (
   <form class="row">
-    <input
-      type="search"
-      name="find"
-      value={find}
-      aria-label={t("Find a resource")}
-      placeholder={t("Find a resource")}
-    />
+    <Hidden fields={kept} />
+    <input type="search" name="find" value={find} aria-label={t(label)} placeholder={t(label)} />
     <button type="submit">{t("Search")}</button>
   </form>
+);
+
+export const Hidden: FC<{ fields: Record<string, string> }> = ({ fields }) => (
+  <>
+    {Object.entries(fields).map(([name, value]) => (
+      <input type="hidden" name={name} value={value} />
+    ))}
+  </>
 );
 
 export function pageOf<T>(
@@ -203,9 +215,14 @@ export function pageOf<T>(
   return { items: all.slice((page - 1) * size, page * size), page, pages };
 }
 
-export const Pages: FC<Selection & { pages: number }> = ({ find, page, pages }) => {
+export const Pages: FC<Selection & { pages: number; kept?: Record<string, string> }> = ({
+  find,
+  page,
+  pages,
+  kept,
+}) => {
   const link = (to: number, label: Phrase): Child => (
-    <a class="button" href={`?${new URLSearchParams({ find, page: String(to) })}`}>
+    <a class="button" href={`?${new URLSearchParams({ ...kept, find, page: String(to) })}`}>
       {t(label)}
     </a>
   );
@@ -231,9 +248,10 @@ export const Time: FC<{ ms: number | null }> = ({ ms }) => {
 export function duration(ms: number): string {
   if (ms < 1_000) return t("{0} ms", Number(ms.toPrecision(2)));
   if (ms < 120_000) return t("{0} s", Math.round(ms / 100) / 10);
-  return ms < 7_200_000
-    ? t("{0} min", Math.round(ms / 60_000))
-    : t("{0} h", Math.round(ms / 360_000) / 10);
+  if (ms < 7_200_000) return t("{0} min", Math.round(ms / 60_000));
+  return ms < 259_200_000
+    ? t("{0} h", Math.round(ms / 360_000) / 10)
+    : t("{0} days", Math.round(ms / 8_640_000) / 10);
 }
 
 export const Refused: FC<{ problem: ProblemBody }> = ({ problem: { cause, next } }) => (

@@ -80,9 +80,11 @@ export function tallies(overview: Overview): Record<"resources" | "nodes", [numb
 
 export function counts(overview: Overview): string[] {
   if (overview.engine !== "running") return [];
-  const { resources, nodes } = tallies(overview);
+  const { nodes } = tallies(overview);
+  const wanted = overview.services.filter(({ state }) => state !== "stopped");
+  const serving = wanted.filter(({ state }) => state === "running");
   return [
-    t("{0} of {1} resources in service", ...resources),
+    t("{0} of {1} services serve", serving.length, wanted.length),
     t("{0} of {1} nodes online", ...nodes),
     t(overview.quorate ? "has quorum" : "no quorum"),
   ];

@@ -107,6 +107,7 @@ const RUNS: Record<string, [string, ...number[]]> = {
   "access remove-reader": ["nobody", 1],
   "alert test": ["", 1],
   apply: ["web.yaml --dry-run", 0],
+  availability: ["", 0],
   check: ["", 0, 1],
   demo: ["surplus", 1],
   diff: ["more.yaml", 2],

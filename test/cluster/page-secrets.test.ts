@@ -64,6 +64,16 @@ test(
         "and stays there",
       );
       expect(await reader("/ui/export")).toContain("# This file is incomplete");
+      const service = await reader("/ui/services/mail");
+      expect(service).toContain("Parts");
+      expect(service).not.toMatch(/\/ui\/order|\/ui\/log|hunter2/);
+      expect(await reader("/ui/change")).not.toContain("Undo");
+      const stop = { verb: "stop", subject: "mail", plan: "x", key: "2" };
+      for (const path of ["/ui/order", "/ui/order/do"])
+        expect(await reader(path, stop)).toContain("The ACLs give you read access only");
+      expect(await reader("/ui/dry-run", { command: "muster stop mail" })).toContain(
+        "read access only",
+      );
       // Programs get what `cibadmin --query` gives the same user.
       expect(await reader("/api/v1/cib")).toContain("hunter2");
     }),

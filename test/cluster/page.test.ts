@@ -20,7 +20,10 @@ const press = (page: Page, name: string): Promise<void> =>
 const open = (page: Page, name: string): Promise<void> =>
   page.getByRole("link", { name, exact: true }).first().click();
 const webOn = (page: Page, node: number): Promise<void> =>
-  page.locator(`td:nth-of-type(${node}) > .ok[data-moves=web]`).waitFor();
+  page
+    .locator("[data-service=shop]:has(.chip.ok)")
+    .getByRole("link", { name: `node${node}` })
+    .waitFor();
 
 async function serve(cluster: Cluster, opened: DisposableStack): Promise<string> {
   const { app } = opened.use(siteOn(cluster, "node1"));
@@ -42,6 +45,7 @@ async function logInByKeyboard(page: Page): Promise<void> {
 }
 
 async function askAndChange(page: Page, cluster: Cluster): Promise<void> {
+  await open(page, "Resources");
   await open(page, "web");
   await heading(page, "Why web belongs on node2");
   await open(page, "node2");
@@ -52,7 +56,7 @@ async function askAndChange(page: Page, cluster: Cluster): Promise<void> {
   await press(page, "Standby");
   await page.getByText("stop database on node3").waitFor();
   expect(cluster.configuration("node1")).not.toContain("standby");
-  await page.getByText("+ nodes.node3.attributes.standby: on").waitFor();
+  await heading(page, "All services will leave node3.");
   await press(page, "Do it");
   await heading(page, "Done");
   await open(page, "Watch the cluster");
@@ -61,6 +65,7 @@ async function askAndChange(page: Page, cluster: Cluster): Promise<void> {
 
 /** The agent cannot start with a state file that cannot be created. */
 async function breakService(page: Page): Promise<void> {
+  await open(page, "shop");
   await open(page, "web");
   await open(page, "Edit");
   await page.locator('[name$=".state"]:not([type=hidden])').fill("/dev/null/web.state");
@@ -80,7 +85,7 @@ async function enterSandbox(page: Page, cluster: Cluster): Promise<void> {
   await breakService(page);
   await open(page, "Overview");
   await open(page, "中文");
-  await heading(page, "资源分布");
+  await heading(page, "服务");
   await press(page, "退出");
   await heading(page, "登录");
   expect((await page.goto(link))?.status()).toBe(401);
@@ -109,11 +114,11 @@ test.skipIf(chromiumPath === null)(
       await askAndChange(page, cluster);
 
       await webOn(page, 2);
-      await page.getByRole("link", { name: "web", exact: true }).focus();
+      await page.getByRole("link", { name: "shop", exact: true }).first().focus();
       cluster.sandbox("kill", "node2");
       await heading(page, "node2 is offline");
       await webOn(page, 1);
-      expect(await page.locator(":focus").textContent()).toBe("web");
+      expect(await page.locator(":focus").textContent()).toBe("shop");
       opened.dispose();
       await page.getByText("No contact with this node").waitFor();
       expect(await page.title()).toStartWith("No contact with node1");
@@ -122,6 +127,73 @@ test.skipIf(chromiumPath === null)(
 
       await enterSandbox(page, cluster);
       expect(complaints).toEqual([]);
+    }),
+  600_000,
+);
+
+async function order(page: Page, button: string, sentence: string): Promise<void> {
+  await press(page, button);
+  await heading(page, sentence);
+  await press(page, "Do it");
+  await heading(page, "Done");
+}
+
+test.skipIf(chromiumPath === null)(
+  "a week's work needs no shell: add, move, restart, undo, an incident and a service's output",
+  () =>
+    withCluster({ net: 159 }, async (cluster) => {
+      makeServices(cluster);
+      cluster.exec("node1", "pcs", "resource", "defaults", "update", "resource-stickiness=100");
+      using opened = new DisposableStack();
+      await using browser = await launchChromium();
+      const page = await browser.newPage({ ignoreHTTPSErrors: true, locale: "en" });
+      page.setDefaultTimeout(120_000);
+      await page.goto(await serve(cluster, opened));
+      await page.getByLabel("User").fill("hacluster");
+      await page.getByLabel("Password").fill("right");
+      await page.keyboard.press("Enter");
+      await webOn(page, 2);
+
+      await page.goto(new URL("/ui/forms/resource?agent=ocf:pacemaker:Dummy", page.url()).href);
+      await page.getByLabel("Name").first().fill("wiki");
+      await press(page, "Dry run");
+      await press(page, "Do it");
+      await heading(page, "Done");
+      await open(page, "Overview");
+      await page.locator("[data-service=wiki] .chip.ok").waitFor();
+
+      await open(page, "shop");
+      await page.getByLabel("Where to").selectOption("node3");
+      await order(page, "Move", "shop will move to node3.");
+      await open(page, "Watch the cluster");
+      await webOn(page, 3);
+      await open(page, "shop");
+      await order(page, "Restart", "shop will be restarted.");
+
+      await open(page, "Change");
+      await page.getByRole("listitem").filter({ hasText: "wiki" }).getByRole("button").click();
+      await heading(page, "will be taken back.");
+      expect(cluster.configuration("node1")).toContain("wiki");
+      await press(page, "Do it");
+      await heading(page, "Done");
+      expect(cluster.configuration("node1")).not.toContain("wiki");
+
+      cluster.exec("node1", "crm_resource", "--fail", "-r", "web", "-N", "node3");
+      await open(page, "Timeline");
+      await open(page, "Last hour");
+      const lane = page.locator(".lane").filter({ hasText: "shop" }).first();
+      await lane.locator("a:has(.unplanned)").click();
+      await page
+        .locator("#story")
+        .getByText(/web.*node3/)
+        .first()
+        .waitFor();
+      const stories = await page.locator("main").innerText();
+      expect(stories).toMatch(/restart/);
+      expect(stories).not.toMatch(/probably|disabled/);
+      await open(page, "shop");
+      await open(page, "web on node3");
+      await heading(page, "What web and its agent printed");
     }),
   600_000,
 );

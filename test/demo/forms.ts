@@ -105,7 +105,7 @@ class Administrator {
     await this.go("Do it");
     await this.page.locator("#outcome:not([data-busy])").waitFor();
     console.log(`done: ${command}`);
-    await this.go("Back to the configuration");
+    await this.go("Configuration");
   }
 
   async submit(values: Record<string, string>, command: string): Promise<void> {
@@ -168,10 +168,12 @@ async function setUp(user: Administrator, cluster: Cluster): Promise<void> {
   );
 
   cluster.exec("node1", "crm_resource", "--wait");
-  await user.go(name);
+  await user.page.goto(`/ui/services/${name}`);
   await user.go("Move…");
-  await user.sees("The resource would move back at once");
-  await user.go("Move and keep there…");
+  await user.sees("This cannot be done now");
+  await user.go("Change");
+  await user.fill({ "A command of pcs": `pcs resource move-with-constraint ${name} node2` });
+  await user.go("Dry run");
   await user.agree(`pcs resource move-with-constraint ${name} node2`);
   assert.equal(nodeOf(cluster, `${name}-web`), "node2");
   assert.ok(cluster.exec("node2", "ip", "address").output.includes(`${ip}/24`));
@@ -184,9 +186,14 @@ async function moveAndSwitchOver(user: Administrator, cluster: Cluster): Promise
     { "resource-stickiness": "1000" },
     "pcs resource defaults update resource-stickiness=1000",
   );
-  await user.page.goto("/ui/resources/shop");
+  await user.page.goto("/ui/change");
+  await user.fill({ "A command of pcs": "pcs resource clear shop" });
+  await user.go("Dry run");
+  await user.agree("pcs resource clear shop");
+  await user.page.goto("/ui/services/shop");
+  await user.fill({ "Where to": "to node1" });
   await user.go("Move…");
-  await user.agree("pcs resource move shop node1");
+  await user.agree("muster move shop node1");
   assert.equal(nodeOf(cluster, "shop-web"), "node1");
 
   await user.add("Add a resource", "Stateful");
@@ -197,9 +204,9 @@ async function moveAndSwitchOver(user: Administrator, cluster: Cluster): Promise
         cluster.exec("node1", "crm_resource", "--locate", "-r", "db-clone").output,
     )![1]!;
   const before = promoted();
-  await user.go("db-clone");
-  await user.go("Switch over and keep there…");
-  await user.agree("--promoted");
+  await user.page.goto("/ui/services/db");
+  await user.go("Move…");
+  await user.agree("muster move db");
   assert.notEqual(promoted(), before);
 }
 
@@ -275,7 +282,7 @@ async function addService(user: Administrator, cluster: Cluster): Promise<void> 
   assert.ok(!cluster.configuration("node1").includes("wiki"));
   await user.agree(`muster example service unit=wiki address=${ip} data=none`);
   await user.go("Overview");
-  await user.page.locator(".ok[data-moves=wiki-address]").waitFor();
+  await user.page.locator("[data-service=wiki] .chip.ok").waitFor();
   assert.equal(systemd.state, "active");
   assert.ok(cluster.exec("node1", "ip", "address").output.includes(`${ip}/24`));
 }

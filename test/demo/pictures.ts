@@ -37,7 +37,7 @@ function manyGroups(count: number): string {
       ],
       colocation: [{ resource: "power", with: "shop", score: -10 }],
     },
-    "resource-defaults": { "resource-stickiness": 10 },
+    "resource-defaults": { "resource-stickiness": 100 },
   });
 }
 
@@ -65,14 +65,15 @@ await withCluster({ net: 143 }, async (cluster) => {
 
   await take("log-in", "/");
   await take("well", link);
-  // For the README: without the footer.
-  await page.setViewportSize({ width: 1000, height: 800 });
-  await page.emulateMedia({ colorScheme: "light" });
-  const { y, height } = (await page.locator("main > :last-child").boundingBox())!;
-  const clip = { x: 0, y: 0, width: 1000, height: y + height + 16 };
-  await page.screenshot({ path: join(folder, "page.png"), clip });
+  await take("service", "/ui/services/shop");
+  await page.getByRole("button", { name: "Move" }).click();
+  await page.getByText("Do it").waitFor();
+  await take("preview");
+  await page.getByText("Do it").click();
+  await page.getByRole("heading", { name: "Done" }).waitFor();
+  await take("done");
   await take("what-if", "/ui/what-if?event=node-dies&subject=node2");
-  await take("unfolded", "/?open=app1#fold-app1");
+  await take("unfolded", "/ui/resources?open=app1#fold-app1");
   await take("configuration", "/ui/configuration");
   await take("dependencies", "/ui/dependencies");
   await take("group", "/ui/resources/shop");
@@ -110,7 +111,12 @@ await withCluster({ net: 143 }, async (cluster) => {
   await page.getByText("whole output").first().click();
   await page.getByText("All lines of this period").waitFor();
   await take("log");
-  await take("timeline", "/ui/timeline");
+  await take("timeline", "/ui/timeline?hours=1");
+  await page.locator(".lane a:has(.unplanned)").first().click();
+  await page.locator("#story").waitFor();
+  await take("story");
   await take("api", "/api/docs");
   await take("chinese", "/ui/prefer?language=zh");
+  await take("chinese-service", "/ui/services/shop");
+  await take("chinese-timeline", "/ui/timeline?hours=1");
 });

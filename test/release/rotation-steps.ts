@@ -74,7 +74,7 @@ const OF_CLUSTERS: Step[] = [
   inLab("database-faults", "database-faults local faults control planted"),
   inLab("database-pair", "database-faults local pair"),
   fromOutside(inLab("database-major", "database-life local major-upgrade"), "NEXT_POSTGRESQL"),
-  ...["applications", "daily", "database-life", "galera", "openstack"].map(ours),
+  ...["applications", "availability", "daily", "database-life", "galera", "openstack"].map(ours),
   inLab("own-application", "own-application local stays-behind no-data container timer"),
   ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
   inLab("check", "check local mistakes failures pair guides size others"),

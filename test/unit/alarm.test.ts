@@ -316,3 +316,20 @@ test.each([
   look(overview, { all });
   expect(subjectOf(reportOf("recovery", overview, look(overview, { all }), 0))).toBe(subject);
 });
+
+test("a finding of the check is unknown, and not over, while a node does not answer it", () => {
+  const see = watcher();
+  const silent: Finding = {
+    ...DEVICE,
+    id: "node-silent:node2",
+    kind: "node-silent",
+    trait: "incomplete",
+    nodes: ["node2"],
+  };
+  see(60, [DEVICE]);
+  expect([see(300, [silent]), see(90, [DEVICE]), see(60, [])]).toEqual([
+    ["node-silent"],
+    ["over 0"],
+    ["over 0"],
+  ]);
+});

@@ -10,7 +10,7 @@ const FRAME: Frame = {
   theme: "auto",
   user: "root",
   mayChange: false,
-  mayDownloadIncident: false,
+  rights: [],
   cluster: null,
   inSandbox: false,
   address: "/",

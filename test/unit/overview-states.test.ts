@@ -25,7 +25,7 @@ const FRAME: Frame = {
   theme: "auto",
   user: "root",
   mayChange: true,
-  mayDownloadIncident: true,
+  rights: [],
   cluster: null,
   inSandbox: false,
   address: "/",

@@ -51,6 +51,7 @@ const tools = [
   "pcs",
   "incident",
   "cluster",
+  "availability",
   "settings",
   "check",
   "sync",
@@ -94,6 +95,7 @@ const allowed: Record<string, string[]> = {
   changes: [...cib, "secrets"],
   "config-file": [...cib, "scheduler", "secrets", ...reading, "pcs", "status", "work"],
   timeline: [...node, ...reading, "secrets"],
+  availability: [...node, ...reading, "status", "timeline"],
   alert: [...node, ...reading, "status", "timeline"],
   host: [...node, "postgresql"],
   member,
@@ -115,9 +117,10 @@ const allowed: Record<string, string[]> = {
     "host",
     "web",
     "timeline",
+    "availability",
     "config-file",
   ],
-  web: [...cib, "status", "check", "pcs", "timeline", "secrets"],
+  web: [...cib, "status", "check", "pcs", "timeline", "availability", "daily", "secrets"],
 };
 
 const outsideTools = Object.keys(allowed);
@@ -133,6 +136,7 @@ function moduleOf(file: string): string {
 const pureModules = new Set([
   "events",
   "alert",
+  "availability",
   "messages",
   ...reading,
   "work",
@@ -282,7 +286,6 @@ describe("boundaries between the modules", () => {
       "internal/timeline/old-logs.ts",
       // These two present the refusals of pcs.
       "internal/web/parts.tsx",
-      "internal/web/views/change.tsx",
     ]);
   });
 

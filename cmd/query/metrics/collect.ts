@@ -9,6 +9,7 @@ import { keepChecked } from "../../../internal/command-support/status/mod.ts";
 import { Paths, readDefaults } from "../../../internal/host/os/mod.ts";
 import { unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { absent, metric, type Sample } from "../../../internal/status/mod.ts";
+import { availabilityMetrics } from "./availability.ts";
 import { engineMetrics } from "./engine.ts";
 import { healthMetrics } from "./health.ts";
 import { pacemakerMetrics } from "./pacemaker.ts";
@@ -37,7 +38,8 @@ export async function collectMetrics(): Promise<string> {
   const health = readOverview().then(
     async (overview) => {
       await keepChecked(overview);
-      return healthMetrics(overview) + replicationMetrics(overview);
+      const past = await availabilityMetrics(overview).catch(() => "");
+      return healthMetrics(overview) + replicationMetrics(overview) + past;
     },
     () => "",
   );

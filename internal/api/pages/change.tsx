@@ -10,10 +10,12 @@ import {
   OutcomeView,
 } from "../../web/mod.ts";
 import { Nothing, Word } from "../input.ts";
-import { digestOf, once, runCommand } from "../requests/command.ts";
+import { once, runCommand } from "../requests/command.ts";
 import { query } from "../requests/query.ts";
 import type { WebRequest } from "../requests/request.ts";
+import { GivenWish, lastChanges, previewPage } from "./orders.tsx";
 import { livePage, mayChange, overviewOf, type PageRoute, pageRoute, show } from "./page.tsx";
+import { planOf } from "./plan.ts";
 
 /** A word and its space are at least two characters. */
 const Typed = z.object({ command: Word.max(2 * Limits.pcsdCommandWords) });
@@ -31,24 +33,6 @@ function callOf(request: WebRequest, command: string, dryRun: boolean): PcsCall 
 
 async function dryRun(request: WebRequest, command: string): Promise<Outcome> {
   return JSON.parse(await runCommand(request, callOf(request, command, true)));
-}
-
-/**
- * What the administrator agrees to. Steps are not enough: what ends with a fenced node takes none.
- * Durations and added lines are left out, because they can differ from run to run.
- */
-function planOf({ prediction }: Outcome): string {
-  const { steps = [], outages = [], warnings = [] } = prediction?.forecast ?? {};
-  const caused = steps.filter(({ anyway }) => !anyway);
-  const removed = prediction?.configuration.filter((line) => line.startsWith("-")) ?? [];
-  return digestOf(
-    [
-      ...caused.map(({ action, resource, node }) => `${action} ${resource} ${node}`),
-      ...outages.map(({ resource, part, from, to }) => `${resource} ${part} ${from} ${to}`),
-      ...warnings,
-      ...removed,
-    ].sort(),
-  );
 }
 
 function refused(request: WebRequest, command: string, { body }: Problem): Response {
@@ -73,6 +57,20 @@ export async function dryRunPage(
   );
 }
 
+/** Of muster's own commands, the page runs those that it has buttons for. */
+function typedPage(request: WebRequest, command: string): Promise<Response> {
+  const [program, verb, subject, node, ...surplus] = commandWords(command);
+  if (program !== "muster") return dryRunPage(request, command);
+  const wish = GivenWish.safeParse({ verb, subject, node }).data;
+  if (wish !== undefined && surplus.length === 0) return previewPage(request, wish);
+  throw new Problem(
+    400,
+    "request",
+    "Of muster's own commands, the page runs only the daily ones, each with a name and without options",
+    "Write it like 'muster move web node2' or 'muster undo 42', or run it in a shell on a node.",
+  );
+}
+
 const Agreed = Typed.extend({
   plan: Id,
   key: Id,
@@ -82,11 +80,11 @@ const Agreed = Typed.extend({
 
 /** These take only `read`, because `runCommand` asks for the right that each command needs. */
 export const changeRoutes: Record<string, PageRoute> = {
-  "/ui/change": pageRoute("GET", "read", Nothing, (request) =>
-    show(request, <ChangeView command="" problem={null} />),
+  "/ui/change": pageRoute("GET", "read", Nothing, async (request) =>
+    show(request, <ChangeView command="" problem={null} changes={await lastChanges(request)} />),
   ),
   "/ui/dry-run": pageRoute("POST", "read", Typed, async (request, { command }) => {
-    const page = await orProblem(() => dryRunPage(request, command));
+    const page = await orProblem(() => typedPage(request, command));
     return page instanceof Problem ? refused(request, command, page) : page;
   }),
   "/ui/do": pageRoute("POST", "read", Agreed, async (request, agreed) => {

@@ -1,4 +1,5 @@
 import { printable } from "../../base/mod.ts";
+import { AvailabilityRequest } from "../../status/mod.ts";
 import { Nothing } from "../input.ts";
 import { query } from "../requests/query.ts";
 import type { WebRequest } from "../requests/request.ts";
@@ -33,6 +34,17 @@ export const downloadRoutes: Record<string, PageRoute> = {
   "/ui/export": pageRoute("GET", "read", Nothing, async (request) => {
     const { text, leftOut } = JSON.parse(await query(request, "export", false));
     return download(request, noteOf(leftOut) + text, "application/yaml", ".yaml");
+  }),
+  "/ui/availability": pageRoute("GET", "read", AvailabilityRequest, async (request, period) => {
+    const { csvOf } = await import("../../availability/mod.ts");
+    const report = JSON.parse(await query(request, "availability", period));
+    // Without this mark, a spreadsheet on Windows does not take the file for UTF-8.
+    return download(
+      request,
+      `\uFEFF${csvOf(report)}`,
+      "text/csv; charset=utf-8",
+      "-availability.csv",
+    );
   }),
   "/ui/incident": pageRoute("POST", "full", Nothing, async (request) => {
     const file = Buffer.from(JSON.parse(await query(request, "incident", null)), "base64");

@@ -7,7 +7,7 @@ import { type Frame, LoginView, ProblemView, render } from "../../web/mod.ts";
 import { NOBODY } from "../identity.ts";
 import type { Right } from "../permissions.ts";
 import { form } from "../remote/form.ts";
-import { throwing, type WebRequest } from "../requests/request.ts";
+import { notGranted, throwing, type WebRequest } from "../requests/request.ts";
 import { Route } from "../route.ts";
 
 export type PageRoute = Route<unknown, WebRequest>;
@@ -33,7 +33,7 @@ export function pageRoute<T>(
     input,
     async handle(request: WebRequest, given) {
       if (right !== "anybody" && right !== "member") await loadOverview(request);
-      if (right === "write" && !mayChange(request)) throw READ_ONLY;
+      if (right === "write") requireChange(request);
       return handle(request, given);
     },
   });
@@ -45,6 +45,10 @@ const READ_ONLY = new Problem(
   "The ACLs give you read access only",
   "Ask for an ACL role that allows this.",
 );
+
+export function requireChange(request: WebRequest): void {
+  if (!mayChange(request)) throw request.may("write") ? READ_ONLY : notGranted();
+}
 
 /** Every page names the cluster, so every page needs the overview. */
 const overviews = new WeakMap<WebRequest, Overview>();
@@ -92,7 +96,7 @@ export function show(
     theme: theme === "dark" || theme === "light" ? theme : "auto",
     user: who === NOBODY ? null : who.user,
     mayChange: mayChange(request),
-    mayDownloadIncident: mayChange(request) && request.may("full"),
+    rights: (["grant", "full"] as const).filter((each) => mayChange(request) && request.may(each)),
     // A node on which the cluster is stopped knows only its own name.
     cluster: overview === undefined ? null : overview.name || overview.seenFrom,
     inSandbox: request.redeem !== null,
@@ -118,7 +122,8 @@ function preferredLanguage({ context }: WebRequest): string {
 /** Where to come back to. */
 function addressOf({ context: { req } }: WebRequest): string {
   const { pathname, search } = new URL(req.url);
-  if (pathname === "/ui/dry-run" || pathname === "/ui/do") return "/ui/change";
+  if (["/ui/dry-run", "/ui/do", "/ui/order", "/ui/order/do"].includes(pathname))
+    return "/ui/change";
   if (pathname.startsWith("/ui/forms/")) return pathname.replace(/\/(dry-run|do)$/, "") + search;
   return req.method === "GET" && pathname !== "/ui/enter" ? pathname + search : "/";
 }

@@ -3,6 +3,7 @@ import { ASSETS } from "../../web/mod.ts";
 import { changeRoutes } from "./change.tsx";
 import { downloadRoutes } from "./downloads.ts";
 import { formRoutes } from "./forms.tsx";
+import { orderRoutes } from "./orders.tsx";
 import { type PageRoute, pageRoute } from "./page.tsx";
 import { sessionRoutes } from "./session.tsx";
 import { viewRoutes } from "./views.tsx";
@@ -12,6 +13,7 @@ const Asset = z.object({ name: z.enum(Object.keys(ASSETS) as (keyof typeof ASSET
 export const pageRoutes: Record<string, PageRoute> = {
   ...viewRoutes,
   ...changeRoutes,
+  ...orderRoutes,
   ...formRoutes,
   ...downloadRoutes,
   ...sessionRoutes,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Id, LogRequest, orProblem, Period, Supposition } from "../../status/mod.ts";
+import { Id, LogRequest, orProblem, Supposition } from "../../status/mod.ts";
 import {
   ConfigurationView,
   DependenciesView,
@@ -8,7 +8,9 @@ import {
   HomeView,
   LogView,
   NodeView,
+  ResourcesView,
   ResourceView,
+  ServiceView,
   TimelineView,
   WhatIfView,
 } from "../../web/mod.ts";
@@ -22,10 +24,36 @@ const Selection = z.object({
   page: z.coerce.number().int().min(1).default(1),
 });
 
+const HOUR_MS = 3_600_000;
+const WEEK_HOURS = 168;
+
+/** `at` and `lane` name the outage whose story is open. */
+const Past = Selection.extend({
+  hours: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(366 * 24)
+    .default(24),
+  at: z.coerce.number().int().min(0).optional(),
+  lane: z.string().max(300).default(""),
+});
+
 export const viewRoutes: Record<string, PageRoute> = {
-  "/": livePage(
+  "/": livePage(Selection, (overview, selection) => (
+    <HomeView overview={overview} {...selection} />
+  )),
+  "/ui/services/{name}": livePage(z.object({ name: Id }), async (overview, { name }, request) => (
+    <ServiceView
+      overview={overview}
+      name={name}
+      nowMs={request.nowMs()}
+      configuration={await orProblem(() => sharedQuery(request, "settings", null))}
+    />
+  )),
+  "/ui/resources": livePage(
     Selection.extend({ open: z.string().max(4000).default("") }),
-    (overview, selection) => <HomeView overview={overview} {...selection} />,
+    (overview, selection) => <ResourcesView overview={overview} {...selection} />,
   ),
   "/ui/nodes/{name}": livePage(z.object({ name: Id }), (overview, { name }) => (
     <NodeView overview={overview} name={name} />
@@ -68,12 +96,16 @@ export const viewRoutes: Record<string, PageRoute> = {
     return show(request, <LogView overview={overviewOf(request)} request={wanted} log={log} />);
   }),
   "/ui/fencing": livePage(Nothing, (overview) => <FencingView overview={overview} />),
-  "/ui/timeline": livePage(Period, async (_, period, request) => (
-    <TimelineView
-      {...period}
-      timeline={await orProblem(() => sharedQuery(request, "timeline", period))}
-    />
-  )),
+  "/ui/timeline": livePage(Past, async (overview, past, request) => {
+    // Whole seconds, so that browsers which ask together share the answer.
+    const fromMs = Math.max(0, Math.floor(request.nowMs() / 1000) * 1000 - past.hours * HOUR_MS);
+    const hours = Math.min(past.hours, WEEK_HOURS);
+    const [timeline, history] = await Promise.all([
+      orProblem(() => sharedQuery(request, "timeline", { hours })),
+      orProblem(() => sharedQuery(request, "lanes", { fromMs })),
+    ]);
+    return <TimelineView {...{ overview, timeline, history }} {...past} />;
+  }),
   "/ui/what-if": livePage(
     z.union([Supposition, Nothing.strict().transform(() => null)]),
     async (overview, supposition, request) => {

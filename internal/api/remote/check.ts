@@ -1,4 +1,4 @@
-/** What `muster check`, `muster logs`, `muster reload`, `muster sync`, `muster init`, the built-in alert and a dry run ask of another node. */
+/** What `muster check`, `muster logs`, `muster reload`, `muster sync`, `muster init`, the reports, the built-in alert and a dry run ask of another node. */
 
 import { z } from "zod";
 import { MachineQuestion, PortQuestion } from "../../init/mod.ts";
@@ -7,6 +7,8 @@ import {
   AgentsRequest,
   IncidentsRequest,
   OutputRequest,
+  PartRequest,
+  RecordRequest,
   ReloadRequest,
   ReportRequest,
 } from "../../status/mod.ts";
@@ -31,6 +33,8 @@ export const checkCommands: Record<string, Route> = {
   check_agents: question("agentStates", "read", AgentsRequest),
   service_output: question("serviceOutput", "write", OutputRequest),
   reload_service: question("reload", "full", ReloadRequest),
+  availability_record: question("ownRecord", "full", RecordRequest),
+  recent_part: question("recentPart", "full", PartRequest),
   check_node: question("nodeReport", "full", ReportRequest),
   last_incidents: question("lastIncidents", "full", IncidentsRequest),
   sync_settings: question("syncSettings", "superuser", SignedRequest),

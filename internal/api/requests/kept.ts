@@ -9,6 +9,10 @@ export class Kept<T> {
     this.#keepMs = keepMs;
   }
 
+  find(key: string): Promise<T> | undefined {
+    return this.#all.get(key);
+  }
+
   take(key: string, work: () => Promise<T>): Promise<T> {
     const known = this.#all.get(key);
     if (known !== undefined) return known;

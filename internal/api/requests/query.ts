@@ -9,6 +9,8 @@ const FOR_READERS: readonly (keyof Questions)[] = [
   "explain",
   "whatIf",
   "timeline",
+  "availability",
+  "lanes",
   "settings",
   "export",
   "metrics",

@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import { Limits } from "../../base/mod.ts";
-import { Problem } from "../../status/mod.ts";
+import { type OrderResult, Problem } from "../../status/mod.ts";
 import type { CallerWorld, Dialect } from "../route.ts";
 import type { PcsdWorld } from "../world.ts";
 import { Feeds } from "./feeds.ts";
@@ -17,6 +17,8 @@ export interface Site {
   answers: Kept<string>;
   /** Changes, by the key that makes a retry harmless. */
   changes: Kept<{ digest: string; outcome: string }>;
+  /** The daily commands that the page has started. */
+  orders: Kept<OrderResult>;
   /** Only in a sandbox, which has neither passwords nor TLS: uses up the ticket of a one-time link. */
   redeem: ((ticket: string) => boolean) | null;
 }
@@ -28,6 +30,7 @@ export function makeSite(world: PcsdWorld, redeem: Site["redeem"] = null): Site 
     feeds: new Feeds(world),
     answers: new Kept(64, 1_000),
     changes: new Kept(Limits.pcsdRetryKeys, 3_600_000),
+    orders: new Kept(64, 3_600_000),
     redeem,
   };
 }

@@ -1,5 +1,7 @@
 import { z } from "zod";
 import {
+  Availability,
+  AvailabilityRequest,
   absent,
   Explanation,
   Fencing,
@@ -152,10 +154,18 @@ export const reads: Record<string, Endpoint> = {
   "/api/v1/timeline": new Endpoint("GET", {
     ...reading,
     name: "getTimeline",
-    summary: "What happened and why, from this node's files",
+    summary: "What happened and why, from the files of all nodes that answer",
     input: Period,
     output: Timeline,
     handle: (request, period) => query(request, "timeline", period),
+  }),
+  "/api/v1/availability": new Endpoint("GET", {
+    ...reading,
+    name: "getAvailability",
+    summary: "For how long each service did not serve, planned and unplanned apart",
+    input: AvailabilityRequest,
+    output: Availability,
+    handle: (request, period) => query(request, "availability", period),
   }),
   "/api/v1/what-if": new Endpoint("GET", {
     ...reading,

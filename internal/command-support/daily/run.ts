@@ -53,11 +53,12 @@ export const DECLARED = {
 };
 
 export const result: Schema = async (z) => {
-  const { Outcome, ServiceState } = await import("../../status/mod.ts");
+  const { Gate, Outcome, ServiceState } = await import("../../status/mod.ts");
   const texts = z.array(z.string());
   return z.object({
     command: texts.describe("The nearest pcs command"),
     objections: texts,
+    gate: Gate,
     change: z.number().describe("The number for 'muster undo', if it has made a lasting change"),
     services: z.array(ServiceState),
     settled: z.boolean(),
@@ -126,10 +127,10 @@ export async function runOrder(
     now = await clusterNow();
     if (now.facts.cibVersion !== cibVersion) preview = await previewNow();
   }
+  if (isDryRun) addToResult({ prediction: preview.prediction });
   passGate(preview, force);
   if (isDryRun) {
     announce(preview.order, true);
-    addToResult({ prediction: preview.prediction });
     for (const { title, act } of preview.order.stages) if (title && !act) print(title);
     warn(preview.questions);
     out(predictionText(preview.prediction));
@@ -172,7 +173,10 @@ function announce({ pcs, stages }: Order, isDryRun: boolean): void {
 }
 
 function passGate({ refusals, questions, warnings }: Preview, force: boolean): void {
-  addToResult({ objections: [...refusals, ...questions].map(textOf) });
+  addToResult({
+    objections: [...refusals, ...questions].map(textOf),
+    gate: { refusals, questions, warnings },
+  });
   warn(warnings);
   if (force) return warn(refusals);
   if (refusals.length > 0)

@@ -14,6 +14,9 @@ import { partFrom } from "./save.ts";
 /** How long another node may take to pack its part. */
 const PEER_MS = 60_000;
 const ENGINE_MS = 10_000;
+/** Somebody waits for a report. */
+const REPORT_MS = 15_000;
+const ABSENT_MS = 2_500;
 /** Each input costs a run of the scheduler. Earlier outages are told from the events, as on a node that was not the DC. */
 const REPLAYED = { bytes: 1024 * 1024, least: 15, most: 60 };
 
@@ -69,6 +72,40 @@ async function ownName({ log, events = [], clock }: Omit<Part, "node">): Promise
   if (name !== null) return name;
   const all = [...linesOf("", log, clock!, () => {}), ...events].map(({ event }) => event);
   return all.findLast((event) => event?.kind === "engine-started")?.node ?? hostname();
+}
+
+/** The cluster nodes beside this one, each with the time that it gets for an answer. Nobody waits long for one that is out. */
+export async function otherMembers(
+  timeoutMs: number,
+): Promise<[node: string, timeoutMs: number][]> {
+  const info = await callEngine("info", {}, { timeoutMs: ENGINE_MS }).catch(() => null);
+  const self = info?.ok ? info.value.nodeName : await ownName(await collectBackTo(Date.now()));
+  const isIn = (node: string): boolean =>
+    info?.ok === true && info.value.peers.some(({ name, member }) => name === node && member);
+  return configuredNodes()
+    .filter((node) => node !== self)
+    .map((node) => [node, isIn(node) ? timeoutMs : ABSENT_MS]);
+}
+
+/** The recent parts of all nodes that answer. They are in the order of their names, so that every node tells the same story. */
+export async function recentParts(
+  sinceMs: number,
+): Promise<{ own: Part; parts: Part[]; missing: Missing[] }> {
+  const { askNode } = await import("../peers/mod.ts");
+  const ask = async ([node, timeoutMs]: [string, number]): Promise<Part | Missing> => {
+    const answer = await askNode(node, "recentPart", { sinceMs }, timeoutMs);
+    return answer.ok
+      ? partFrom(node, JSON.stringify(answer.value))
+      : { node, why: answer.error.reason };
+  };
+  const others = Promise.all((await otherMembers(REPORT_MS)).map(ask));
+  const own = await recentPart(sinceMs);
+  const all = [own, ...(await others)].sort((a, b) => (a.node < b.node ? -1 : 1));
+  return {
+    own,
+    parts: all.filter((each): each is Part => !("why" in each)),
+    missing: all.filter((each) => "why" in each),
+  };
 }
 
 /** `only` names the other nodes to ask; without it, all are asked. */

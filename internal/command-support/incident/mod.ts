@@ -13,12 +13,14 @@ export {
   allParts,
   engineName,
   nodeNamedBy,
+  otherMembers,
   ownPart,
   type Period,
   peerPart,
   recentPart,
+  recentParts,
 } from "./gather.ts";
 export { packPart } from "./pack.ts";
-export { lastIncidents, readIncidents, readLogs } from "./recent.ts";
+export { type Logged, lastIncidents, readIncidents, readLogs } from "./recent.ts";
 export { partsOf } from "./sandbox.ts";
 export { saveIncident } from "./save.ts";

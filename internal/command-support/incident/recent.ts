@@ -18,7 +18,7 @@ const UNREPORTED_MS = 70_000;
 const REBOOT_MS = 600_000;
 const DAY_MS = 86_400_000;
 
-interface Logged {
+export interface Logged {
   part: Part;
   facts: Facts;
 }

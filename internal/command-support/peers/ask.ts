@@ -12,10 +12,14 @@ const ROUTES = {
   nodeReport: "remote/check_node",
   agentStates: "remote/check_agents",
   lastIncidents: "remote/last_incidents",
+  ownRecord: "remote/availability_record",
+  recentPart: "remote/recent_part",
   syncSettings: "remote/sync_settings",
   reload: "remote/reload_service",
   serviceOutput: "remote/service_output",
 } as const;
+/** Their answers go into reports, whose reader this node has admitted. So a reader gets the same story as root. */
+const ASKED_AS_NODE: string[] = [ROUTES.ownRecord, ROUTES.recentPart];
 /** A dry run waits this long for a node's word on its agents. */
 const AGENTS_MS = 5_000;
 
@@ -56,7 +60,7 @@ async function throughPcsd(
   question: string,
   timeoutMs: number,
 ): Promise<Result<string, Silence>> {
-  const access = nodeAccess(timeoutMs);
+  const access = nodeAccess(timeoutMs, ASKED_AS_NODE.includes(route));
   const host = new Map(await access.known()).get(node);
   if (host === undefined) return err({ cause: "unauthorized", reason: "pcs has no token for it" });
   const answer = await access.call(host, route, { question });

@@ -29,8 +29,8 @@ async function givenTokens(): Promise<TokenStore> {
   return new Store(disk, underRoot("/var/lib/pcsd/pcs_users.conf"));
 }
 
-/** Other nodes through their pcsd; what it takes is imported when a verb asks. */
-export function nodeAccess(timeoutMs: number): NodeAccess {
+/** Other nodes through their pcsd; what it takes is imported when a verb asks. With `asNode`, it speaks in nobody's name. */
+export function nodeAccess(timeoutMs: number, asNode = false): NodeAccess {
   let warned = false;
   return {
     async known() {
@@ -59,7 +59,7 @@ export function nodeAccess(timeoutMs: number): NodeAccess {
     async call(host, path, form = {}, limitMs = timeoutMs, binary = {}) {
       const { callPcsd } = await import("../../host/pcsd/mod.ts");
       const { destinations, token } = host;
-      const target = { destinations, ...(token === "" ? {} : { token }), ...caller() };
+      const target = { destinations, ...(token === "" ? {} : { token }), ...(!asNode && caller()) };
       const answer = await callPcsd(target, path, form, Math.min(timeoutMs, limitMs), binary);
       return answer.ok ? answer : { ok: false, ...answer.failure };
     },

@@ -4,6 +4,7 @@ import { callersReadAccess } from "../cluster/mod.ts";
 import { readIncidents } from "../incident/mod.ts";
 
 const DAY_MS = 86_400_000;
+const DAYS = 30;
 const MOST_INCIDENTS = 50;
 const MOST_ABSENCES = 50;
 /** Reading the logs takes time, so it waits until a failover has come to rest. */
@@ -24,9 +25,23 @@ async function readRecent({ seenFrom, engine }: Overview): Promise<Overview["rec
     .map((incident) => ({ ...incident, absences: incident.absences.slice(0, MOST_ABSENCES) }));
 }
 
-/** {@link withRecent} for a series of overviews. It reads the logs again only after a change. */
+async function readDays(overview: Overview): Promise<Overview["days"]> {
+  const period = { fromMs: Date.now() - DAYS * DAY_MS, toMs: Date.now() };
+  const lanes = await (await import("../availability/mod.ts")).quickLanes(overview, period);
+  if (lanes === null) return undefined;
+  const { figuresOf, laneKey, stripOf } = await import("../../availability/mod.ts");
+  return Object.fromEntries(
+    overview.services.map(({ name }) => {
+      const lane = lanes.get(laneKey("service", name)) ?? [];
+      const states = stripOf(lane, period.fromMs, DAY_MS, DAYS);
+      return [name, { available: figuresOf(name, lane).available, states }];
+    }),
+  );
+}
+
+/** {@link withRecent} for a series of overviews, with each service's last days. It reads the logs again only after a change. */
 export function followRecent(): (overview: Overview) => Promise<Overview> {
-  let recent: Overview["recent"];
+  let past: Pick<Overview, "recent" | "days"> = {};
   let seen = { state: "", atMs: 0 };
   let read: typeof seen | null = null;
   return async (overview) => {
@@ -36,8 +51,11 @@ export function followRecent(): (overview: Overview) => Promise<Overview> {
       read === null ||
       now.atMs - read.atMs > REREAD_MS ||
       (seen.atMs > read.atMs && now.atMs - seen.atMs > SETTLED_MS);
-    if (isDue) [recent, read] = [await readRecent(overview), now];
-    return { ...overview, recent };
+    if (isDue) {
+      past = { recent: await readRecent(overview), days: await readDays(overview) };
+      read = now;
+    }
+    return { ...overview, ...past };
   };
 }
 

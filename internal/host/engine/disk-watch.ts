@@ -1,5 +1,6 @@
 /** An idle cluster writes nothing, and would notice a hung or full disk only at its next failover. */
-import { fdatasyncSync, ftruncateSync, writeSync } from "node:fs";
+import { fdatasyncSync, ftruncateSync, statSync, writeSync } from "node:fs";
+import { join } from "node:path";
 import type { Clock } from "../../ports/mod.ts";
 import { inClusterFolder, openToAppend, withDescriptor } from "../files/regular-file.ts";
 
@@ -16,6 +17,15 @@ export function probeDisk(folder: string): void {
       fdatasyncSync(fd);
     }),
   );
+}
+
+/** The engine still ran when it last wrote this file, which is all that a power cut leaves to go by. */
+export function lastProbeMs(folder: string): number | undefined {
+  try {
+    return Math.floor(statSync(join(folder, ".probe")).mtimeMs);
+  } catch {
+    return undefined;
+  }
 }
 
 /** Runs one probe at a time, without end. `report` is told each result, and repeatedly while a probe hangs. */

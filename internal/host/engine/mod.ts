@@ -1,6 +1,6 @@
 /** The engine's contact with the machine: its socket, its files and its connection to the ring. */
 export { CibStorage, type CibText, cibText } from "./cib-storage.ts";
-export { probeDisk } from "./disk-watch.ts";
+export { lastProbeMs, probeDisk } from "./disk-watch.ts";
 export {
   EngineHost,
   type EngineWatchdog,

@@ -6,6 +6,7 @@ export { type Attributes, attributesOf, setAttributes } from "./extended-attribu
 export { FileLockedError, lockForReading, withFileLock } from "./file-lock.ts";
 export {
   APPEND,
+  inClusterFolder,
   NotRegularError,
   openToAppend,
   openToRead,

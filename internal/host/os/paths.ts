@@ -25,6 +25,7 @@ export const Paths = {
   cibFile: "/var/lib/pacemaker/cib/cib.xml",
   schedulerInputs: "/var/lib/pacemaker/pengine",
   eventFolder: "/var/lib/pacemaker/events",
+  availabilityFolder: "/var/lib/pacemaker/availability",
   /** Exists while `muster rolling` has taken this node out of the cluster. */
   rollingTurn: "/var/lib/pacemaker/rolling-turn",
   /** The health checks that have passed on some node, one in each line. */

@@ -25,6 +25,7 @@ const FILES = [
 const STORED: readonly [folder: string, names: RegExp][] = [
   ["/var/lib/pacemaker/cib", /^\.?cib[-.]/],
   ["/var/lib/pacemaker/pengine", /^pe-/],
+  ["/var/lib/pacemaker/availability", /\.json$/],
   ["/var/lib/corosync", /^ringid_/],
 ];
 

@@ -1,24 +1,25 @@
 import type { FC } from "hono/jsx";
-import type { Forecast, Outcome, ProblemBody } from "../../status/mod.ts";
+import type { Forecast, OrderResult, Outcome, ProblemBody } from "../../status/mod.ts";
 import { escapeAttribute } from "../../xml/mod.ts";
 import { commandLine, commandWords } from "../command-line.ts";
 import type { Danger } from "../danger.ts";
 import { t, useFrame } from "../frame.ts";
 import { Page } from "../layout.tsx";
-import { Action, Refused, Sentences, Verdict } from "../parts.tsx";
+import { Hidden, Refused, Sentences, Verdict } from "../parts.tsx";
 import { ForecastView, Unknowns } from "./forecast.tsx";
+import { LastChanges } from "./order.tsx";
 import { ChangeOutcome } from "./outcome.tsx";
 
-export const ChangeView: FC<{ command: string; problem: ProblemBody | null }> = ({
-  command,
-  problem,
-}) => (
+export const ChangeView: FC<{
+  command: string;
+  problem: ProblemBody | null;
+  changes?: OrderResult["changes"];
+}> = ({ command, problem, changes }) => (
   <Page title={t("Change")}>
     <div>
       <h1>{t("Change")}</h1>
       <p class="faint">{t("You see what a command would do before it runs.")}</p>
     </div>
-    {problem?.cause.includes("move-with-constraint") && <KeepThere command={command} />}
     <form class="card stack" method="post" action="/ui/dry-run">
       {problem && <Refused problem={problem} />}
       <label>
@@ -40,25 +41,8 @@ export const ChangeView: FC<{ command: string; problem: ProblemBody | null }> = 
         </button>
       </p>
     </form>
+    <LastChanges changes={changes} />
   </Page>
-);
-
-/** pcs refuses a move that the cluster would take back at once. */
-const KeepThere: FC<{ command: string }> = ({ command }) => (
-  <Verdict tone="notice">
-    <h2>{t("The resource would move back at once")}</h2>
-    <p>
-      {t(
-        "The cluster prefers another node for this resource. A constraint can keep the resource on the new node until you clear the move.",
-      )}
-    </p>
-    <Action
-      label="Move and keep there"
-      command={commandWords(command).map((word) =>
-        word === "move" ? "move-with-constraint" : word,
-      )}
-    />
-  </Verdict>
 );
 
 const MASK = "********";
@@ -170,9 +154,7 @@ const Confirmation: FC<{ fields: Record<string, string>; isDangerous?: boolean }
   isDangerous,
 }) => (
   <p class="row">
-    {Object.entries(fields).map(([name, value]) => (
-      <input type="hidden" name={name} value={value} />
-    ))}
+    <Hidden fields={fields} />
     <button class={isDangerous ? "primary critical" : "primary"} type="submit">
       {t("Do it")}
     </button>

@@ -1,22 +1,29 @@
 import type { FC } from "hono/jsx";
-import type { Overview, ResourceState } from "../../status/mod.ts";
+import type { Overview, ServiceState } from "../../status/mod.ts";
 import { t } from "../frame.ts";
 import { Page } from "../layout.tsx";
-import { FormLink, Pages, pageOf, Search, type Selection, Verdict } from "../parts.tsx";
-import { counts, headline, inOrder, machines } from "../summary.ts";
+import {
+  FormLink,
+  NodeLink,
+  Pages,
+  pageOf,
+  Search,
+  type Selection,
+  ServiceLink,
+  StateChip,
+  Verdict,
+} from "../parts.tsx";
+import { counts, headline, machines } from "../summary.ts";
 import { Findings } from "./findings.tsx";
-import { type Folding, Matrix } from "./matrix.tsx";
 import { Recent } from "./recent.tsx";
+import { Addresses, Days, Places, ServiceChip } from "./service-parts.tsx";
 
 /** These keep the first view small, however large the cluster. */
-const MOST_ROWS = 60;
-const MOST_CELLS = 900;
+const MOST_ROWS = 25;
+const MOST_NODES = 24;
 const ROWS_WITHOUT_SEARCH = 12;
-const ROWS_WITHOUT_FOLDING = 24;
-const MOST_OPEN = 20;
 
-/** `open` names the groups that are unfolded, with commas between them. */
-type Props = { overview: Overview; open: string } & Selection;
+type Props = { overview: Overview } & Selection;
 
 export const HomeView: FC<Props> = ({ overview, ...selection }) => (
   <Page title={headline(overview)}>
@@ -30,58 +37,84 @@ export const HomeView: FC<Props> = ({ overview, ...selection }) => (
       {overview.ring?.device?.survives && <p class="faint">{t(overview.ring.device.survives)}</p>}
     </Verdict>
     <Findings findings={overview.findings} />
-    <Recent recent={overview.recent} />
-    {overview.engine === "running" && <Placement overview={overview} {...selection} />}
+    {overview.engine === "running" && <Services overview={overview} {...selection} />}
+    <Recent overview={overview} />
   </Page>
 );
 
-/** A resource matches by its name, its group, its agent, or a node where it is active. */
-function matches({ id, parents, agent, instances }: ResourceState, find: string): boolean {
-  const words = [id, ...parents, agent, ...instances.map(({ node }) => node)];
+/** A service matches by its name, a part, an address, or a node where it is active. */
+export function matches(
+  { name, resources, addresses, nodes }: ServiceState,
+  find: string,
+): boolean {
+  const words = [name, ...resources, ...addresses.map(({ ip }) => ip ?? ""), ...nodes];
   return words.join(" ").toLowerCase().includes(find.toLowerCase());
 }
 
-const Placement: FC<Props> = ({ overview, find, page, open }) => {
-  const nodes = machines(overview);
-  const rows = Math.min(MOST_ROWS, Math.ceil(MOST_CELLS / nodes.length));
-  const found = inOrder(
-    overview.resources.filter((each) => matches(each, find)),
-    overview,
-    rows,
-  );
-  const isLong = found.length > ROWS_WITHOUT_FOLDING;
-  const entries = [
-    ...Map.groupBy(found, (each) => (isLong && each.parents[0]) || each.id).values(),
-  ];
-  const shown = pageOf(entries, page, rows);
-  const opened = open.split(",").filter((id) => id !== "");
-  const folding: Folding = {
-    isOpen: (id) => opened.includes(id),
-    toggle(id) {
-      const next = opened.includes(id) ? opened.filter((each) => each !== id) : [...opened, id];
-      const query = new URLSearchParams({
-        find,
-        page: String(shown.page),
-        open: next.slice(-MOST_OPEN).join(","),
-      });
-      return `/?${query}#fold-${id}`;
-    },
-  };
+/** As configured, so that rows stay in place. Where not all fit, those in trouble come first. */
+function troubledFirst<T>(all: T[], room: number, isWell: (each: T) => boolean): T[] {
+  return all.length <= room ? all : all.toSorted((a, b) => +isWell(a) - +isWell(b));
+}
+
+const Services: FC<Props> = ({ overview, find, page }) => {
+  const { services, days } = overview;
+  const found = services.filter((each) => matches(each, find));
+  const inOrder = troubledFirst(found, MOST_ROWS, ({ state }) => state !== "down");
+  const shown = pageOf(inOrder, page, MOST_ROWS);
+  const nodes = troubledFirst(machines(overview), MOST_NODES, ({ state }) => state === "online");
   return (
     <section class="card stack">
       <div class="row spread">
-        <h2>{t("What runs where")}</h2>
+        <h2>{t("Services")}</h2>
         <small>{t("seen from {0}", overview.seenFrom)}</small>
       </div>
-      {overview.resources.length > ROWS_WITHOUT_SEARCH && <Search find={find} />}
-      <Matrix nodes={nodes} resources={shown.items.flat()} folding={isLong ? folding : undefined} />
-      {found.length === 0 && (
-        <p class="row faint">
-          {t("No resources")}
-          {find === "" && <FormLink form="resource" label="Add a resource" />}
-        </p>
-      )}
+      {services.length > ROWS_WITHOUT_SEARCH && <Search find={find} label="Find a service" />}
+      <table class="services" hidden={found.length === 0}>
+        <thead>
+          <tr>
+            {(["Service", "State", "Node", "Address"] as const).map((head) => (
+              <th scope="col">{t(head)}</th>
+            ))}
+            <th scope="col">{days && t("Last 30 days")}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {shown.items.map((service) => (
+            <tr data-service={service.name}>
+              <th scope="row">
+                <ServiceLink name={service.name} />
+              </th>
+              <td>
+                <ServiceChip {...service} />
+              </td>
+              <td>
+                <Places {...service} />
+              </td>
+              <td>
+                <Addresses {...service} />
+              </td>
+              <td>
+                <Days overview={overview} name={service.name} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {found.length === 0 && <p class="faint">{t("No services")}</p>}
       <Pages {...shown} find={find} />
+      <div class="row spread nodes">
+        <p class="row">
+          {nodes.slice(0, MOST_NODES).map(({ name, state }) => (
+            <span>
+              <NodeLink name={name} /> <StateChip state={state} />
+            </span>
+          ))}
+          {nodes.length > MOST_NODES && (
+            <a href="/ui/resources">{t("{0} more", nodes.length - MOST_NODES)}</a>
+          )}
+        </p>
+        <FormLink form="service" label="Add a service" />
+      </div>
     </section>
   );
 };

@@ -3,6 +3,7 @@ import { isSecretSetting } from "../../secrets/mod.ts";
 import type { NodeState, Overview, Ring } from "../../status/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
+import { Order } from "../orders.tsx";
 import {
   Action,
   Card,
@@ -43,7 +44,7 @@ export const NodeView: FC<{ overview: Overview; name: string }> = ({ overview, n
           <Card title={t("Runs here")}>
             <Table heads={["Resource", "State"]} rows={running.slice(0, MOST_ROWS)} />
             {running.length > MOST_ROWS && (
-              <a href={`/?${new URLSearchParams({ find: name })}`}>
+              <a href={`/ui/resources?${new URLSearchParams({ find: name })}`}>
                 {t("{0} more", running.length - MOST_ROWS)}
               </a>
             )}
@@ -72,21 +73,13 @@ function attributeRow([name, value]: [string, string]): Child[] {
   ];
 }
 
-const Actions: FC<NodeState> = ({ name, state, standby, standbyUntil, maintenance }) => (
+const Actions: FC<NodeState> = ({ name, state, standby, maintenance }) => (
   <div class="row">
     {state !== "offline" && state !== "unclean" && (
       <WhatIfLink event="node-dies" subject={name} label="What if it dies?" />
     )}
-    {standbyUntil === undefined && (
-      <Action
-        label={standby ? "End standby" : "Standby"}
-        command={["node", standby ? "unstandby" : "standby", name]}
-      />
-    )}
-    <Action
-      label={maintenance ? "End maintenance" : "Maintenance"}
-      command={["node", maintenance ? "unmaintenance" : "maintenance", name]}
-    />
+    <Order verb={standby ? "unstandby" : "standby"} subject={name} />
+    <Order verb={maintenance ? "unmaintenance" : "maintenance"} subject={name} />
     {state !== "offline" && (
       <Action label="Fence" command={["stonith", "fence", name]} isDangerous />
     )}

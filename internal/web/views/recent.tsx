@@ -2,13 +2,13 @@ import type { FC } from "hono/jsx";
 import type { Overview } from "../../status/mod.ts";
 import { t } from "../frame.ts";
 import { Card, Explained, Time } from "../parts.tsx";
-import { Downtime } from "./timeline.tsx";
+import { Downtimes } from "./downtimes.tsx";
 
 const MOST_INCIDENTS = 3;
 const MOST_ABSENCES = 3;
 
 /** The incidents of the last 24 hours. If there was none, their place is kept, so that the first one does not take the focus from what follows. */
-export const Recent: FC<Pick<Overview, "recent">> = ({ recent = [] }) =>
+export const Recent: FC<{ overview: Overview }> = ({ overview, overview: { recent = [] } }) =>
   recent.length === 0 ? (
     <div hidden />
   ) : (
@@ -21,12 +21,7 @@ export const Recent: FC<Pick<Overview, "recent">> = ({ recent = [] }) =>
             </span>
             <div class="stack">
               <Explained text={messages?.cause ?? cause} />
-              {absences.slice(0, MOST_ABSENCES).map((absence) => (
-                <Downtime {...absence} />
-              ))}
-              {absences.length > MOST_ABSENCES && (
-                <small>{t("{0} more", absences.length - MOST_ABSENCES)}</small>
-              )}
+              <Downtimes overview={overview} absences={absences} most={MOST_ABSENCES} />
             </div>
           </li>
         ))}

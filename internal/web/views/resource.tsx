@@ -9,8 +9,9 @@ import {
   Problem,
   type ResourceState,
 } from "../../status/mod.ts";
-import { t, useFrame } from "../frame.ts";
+import { t } from "../frame.ts";
 import { Page } from "../layout.tsx";
+import { Order } from "../orders.tsx";
 import {
   Action,
   Card,
@@ -21,6 +22,7 @@ import {
   Refused,
   ResourceLink,
   Said,
+  ServiceLink,
   WhatIfLink,
 } from "../parts.tsx";
 import { machines } from "../summary.ts";
@@ -53,10 +55,16 @@ export const ResourceView: FC<Props> = ({ overview, id, configuration, why, hist
   const resources = configuration instanceof Problem ? [] : configuration.resources;
   const kind = resources.find((each) => each.id === id)?.kind ?? "primitive";
   const ids = new Set(members.flatMap((each) => [each.id, ...each.parents]));
+  const service = overview.services.find((each) => each.resources.includes(first.id));
   return (
     <Page title={id}>
       <div>
         <h1>{id}</h1>
+        {service && (
+          <p>
+            {t("A part of the service")} <ServiceLink name={service.name} />
+          </p>
+        )}
         {kind !== "primitive" && <p class="faint">{t(kind)}</p>}
         {first.id === id && (
           <p class="faint row">
@@ -79,7 +87,6 @@ export const ResourceView: FC<Props> = ({ overview, id, configuration, why, hist
         <Matrix nodes={machines(overview)} resources={members} />
       </div>
       <Failures failures={overview.failures.filter(({ resource }) => ids.has(resource))} />
-      <Moves overview={overview} first={first} />
       {configuration instanceof Problem ? (
         <Refused problem={configuration.body} />
       ) : (
@@ -111,15 +118,12 @@ const Actions: FC<{ id: string; first: ResourceState; isGroup: boolean }> = ({
           label={isGroup ? "What if its first member fails?" : "What if it fails?"}
         />
       )}
-      {first.serving && noun === "resource" && (
-        <Action label="Restart" command={[noun, "restart", configured]} />
-      )}
+      {first.serving && noun === "resource" && <Order verb="restart" subject={configured} />}
       {first.disabled ? (
-        <Action label="Enable" command={[noun, "enable", first.disabledBy ?? id]} />
+        <Order verb="start" subject={first.disabledBy ?? id} />
       ) : (
-        <Action label="Disable" command={[noun, "disable", configured]} />
+        <Order verb="stop" subject={configured} />
       )}
-      {first.endMaintenance && <Action label="End maintenance" command={first.endMaintenance} />}
       {!first.managed && !first.endMaintenance && noun === "resource" && (
         <Action
           label="Manage"
@@ -128,43 +132,6 @@ const Actions: FC<{ id: string; first: ResourceState; isGroup: boolean }> = ({
       )}
       <Action label="Clean up" command={[noun, "cleanup", id]} />
     </div>
-  );
-};
-
-/** A group moves as a whole; of a promotable clone the promoted role moves. */
-const Moves: FC<{ overview: Overview; first: ResourceState }> = ({ overview, first }) => {
-  const { serving, cloned, promotable, parents, instances } = first;
-  const id = parents[0] ?? first.id;
-  const isMovable = serving && nounOf(first) === "resource" && (promotable || !cloned);
-  const stateOn = (node: string): string | undefined =>
-    instances.find((each) => each.node === node)?.state;
-  const targets = machines(overview).filter(
-    ({ name, state }) =>
-      state === "online" && stateOn(name) === (promotable ? "unpromoted" : undefined),
-  );
-  if (!isMovable || targets.length === 0 || !useFrame().mayChange) return null;
-  const role = promotable ? ["--promoted"] : [];
-  return (
-    <Card title={promotable ? t("Switch {0} over", id) : t("Move {0}", id)}>
-      <ul class="list">
-        {targets.map(({ name }) => (
-          <li class="row">
-            <span class="target">{t("to {0}", name)}</span>
-            <Action
-              label={promotable ? "Switch over" : "Move"}
-              command={["resource", "move", id, name, ...role]}
-            />
-            <Action
-              label={promotable ? "Switch over and keep there" : "Move and keep there"}
-              command={["resource", "move-with-constraint", id, name, ...role]}
-            />
-          </li>
-        ))}
-      </ul>
-      <small>
-        {t("Keeping it there leaves a constraint, which stays until you clear the move.")}
-      </small>
-    </Card>
   );
 };
 

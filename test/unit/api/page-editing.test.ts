@@ -63,6 +63,9 @@ const ANSWERS: Record<string, (input: never) => unknown> = {
 let facts: Facts;
 let commands: { argv: string[]; dryRun: boolean }[];
 let applied: object[];
+let orders: string[];
+/** What a daily command prints. */
+let ordered: object;
 let prediction: object | null;
 let app: ReturnType<typeof pcsdApp>;
 
@@ -75,12 +78,19 @@ beforeEach(() => {
   };
   commands = [];
   applied = [];
+  orders = [];
+  ordered = { ok: true, steps: [], messages: [] };
   prediction = null;
   world.follow = async function* () {
     yield JSON.stringify(judge(facts));
     await new Promise(() => {});
   };
-  world.run = async ([, , question = ""], stdin) => {
+  world.run = async (argv, stdin) => {
+    const [, verb, question = ""] = argv;
+    if (verb !== "look") {
+      orders.push(argv.join(" "));
+      return { code: 0, stdout: JSON.stringify(ordered), stderr: "" };
+    }
     if (question === "pcs") commands.push(JSON.parse(stdin));
     if (stdin === '"systemd:wikki"') {
       const problem = { status: 404, layer: "request", cause: "No such agent", next: "" };
@@ -353,7 +363,7 @@ describe("a large cluster", () => {
 
   test("has its groups folded, until one is unfolded or searched for", async () => {
     const members = async (query: string) =>
-      (await visit(`/?${query}`)).html.match(/(?<=resources\/)r\d+/g);
+      (await visit(`/ui/resources?${query}`)).html.match(/(?<=resources\/)r\d+/g);
     expect(await members("")).toBeNull();
     expect(await members("open=g1")).toEqual(["r5", "r6", "r7", "r8", "r9"]);
     expect(await members("find=r499")).toEqual(["r499"]);
@@ -384,4 +394,46 @@ describe("a large cluster", () => {
     expect(html.match(/is not running/g)).toHaveLength(1);
     expect(html).toContain("The same finding for 39 more");
   });
+});
+
+const REFUSED = {
+  ok: false,
+  exitCode: 2,
+  error: "not started",
+  steps: [],
+  messages: [],
+  gate: { refusals: [{ code: "english", values: { text: MARKUP } }], questions: [], warnings: [] },
+};
+
+test("a button shows the gate's objection, and overrides it only on request", async () => {
+  const wish = { verb: "move", subject: "shop", node: "node2" };
+  ordered = REFUSED;
+  const { html } = await visit("/ui/order", wish);
+  expect(html).toMatch(/shop will move to node2.*This can do harm.*name="force"/s);
+  expect(html).not.toContain("<script>x()");
+  const plan = /name="plan" value="(\w+)"/.exec(html)![1]!;
+  for (const fields of [
+    { key: "1" },
+    { key: "1" },
+    { key: "2", force: "yes" },
+    { key: "3", plan: "outdated" },
+  ]) {
+    await visit("/ui/order/do", { ...wish, plan, ...fields });
+    await visit(`/ui/order/outcome?${new URLSearchParams({ ...wish, key: fields.key })}`);
+  }
+  expect(orders.filter((line) => !line.includes("--dry-run"))).toEqual([
+    "muster move shop node2 --yes --json",
+    "muster move shop node2 --force --yes --json",
+  ]);
+});
+
+test("a button runs nothing but a daily command, with no option of the caller's", async () => {
+  for (const wish of [
+    { verb: "sync", subject: "shop" },
+    { verb: "maintenance", subject: "--all" },
+    { verb: "move", subject: "shop", node: "--force" },
+  ])
+    expect((await visit("/ui/order", wish)).status).toBe(400);
+  expect((await visit("/ui/order", { verb: "reload", subject: "shop" })).status).toBe(403);
+  expect(orders).toEqual([]);
 });

@@ -360,13 +360,30 @@ describe("the page", () => {
       resource({ id: `r${i}`, ...(i < 60 && { instances }) }),
     );
     facts.resources.push(resource({ id: "last", instances: [], serving: false }));
-    const texts = await Promise.all(
-      ["/", "/ui/assets/page.css", "/ui/assets/live.js"].map(async (path) =>
-        (await get(path, as("ann"))).text(),
-      ),
-    );
-    expect(Buffer.byteLength(texts.join())).toBeLessThan(100_000);
-    expect(texts[0]).toMatch(/<tbody><tr><th scope="row"><a href="\/ui\/resources\/last"/);
+    facts.services = facts.resources.map(({ id, serving, instances: own }) => ({
+      name: id,
+      kind: "cloned",
+      state: serving ? "running" : "down",
+      nodes: own.map(({ node }) => node),
+      servesOn: own.map(({ node }) => node),
+      promoted: [],
+      addresses: [],
+      resources: [id],
+      needs: [],
+      managed: true,
+    }));
+    for (const [page, first] of [
+      ["/", '<tbody><tr data-service="last">'],
+      ["/ui/resources", '<tbody><tr><th scope="row"><a href="/ui/resources/last"'],
+    ]) {
+      const texts = await Promise.all(
+        [page!, "/ui/assets/page.css", "/ui/assets/live.js"].map(async (path) =>
+          (await get(path, as("ann"))).text(),
+        ),
+      );
+      expect(Buffer.byteLength(texts.join())).toBeLessThan(100_000);
+      expect(texts[0]).toContain(first!);
+    }
   });
 
   test("speaks the browser's language", async () => {

@@ -176,3 +176,16 @@ test("a clock that was wrong for most of an engine's time, and was then put righ
   const events = [at(0, 0, 1), at(10, -3600, 1), at(150, 0, 1), at(200, 0, 2)];
   expect(secondsOf(events)).toEqual([0, 10, 150, 200]);
 });
+
+test("the stop of one service is not listed under the failure of another just before it", () => {
+  const story: Story = [
+    [0, op("start", "db", "a")],
+    [0, op("start", "web", "a")],
+    [10, op("monitor", "db", "a", "failed")],
+    [11, op("start", "db", "a")],
+    [30, op("stop", "web", "a", "began")],
+    [31, op("stop", "web", "a")],
+    [35, op("start", "web", "b")],
+  ];
+  expect(told(story).map((incident) => incident.slice(1))).toEqual([["db 10-11"]]);
+});

@@ -1,0 +1,87 @@
+/** This node's copy of the record: one file for each month, and one that says how far its own events are in them. */
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import {
+  byMonth,
+  type Lanes,
+  MONTHS_KEPT,
+  MonthName,
+  merge,
+  Position,
+  parseLanes,
+  periodOfMonth,
+  printLanes,
+} from "../../availability/mod.ts";
+import { inClusterFolder, readRegular, writeAtomic } from "../../host/files/mod.ts";
+import { giveToCluster, Paths, underRoot } from "../../host/os/mod.ts";
+
+const POSITION = "position";
+
+export interface Period {
+  fromMs: number;
+  toMs: number;
+}
+
+function folder(): string {
+  return underRoot(Paths.availabilityFolder);
+}
+
+/** Null if there is no such file. A file that may not be read is an error, and no empty record. */
+function read(name: string): string | null {
+  try {
+    return readRegular(join(folder(), `${name}.json`)).toString();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
+    throw error;
+  }
+}
+
+function write(name: string, text: string): void {
+  inClusterFolder(folder(), (at) => writeAtomic(at(`${name}.json`), text, 0o640, giveToCluster));
+}
+
+/** Oldest first. */
+function monthNames(): string[] {
+  try {
+    const names = readdirSync(folder()).map((name) => name.replace(/\.json$/, ""));
+    return names.filter((name) => MonthName.safeParse(name).success).sort();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
+    throw error;
+  }
+}
+
+/** The text of each month that reaches into the period. */
+export function readMonths({ fromMs, toMs }: Period): Map<string, string> {
+  const wanted = monthNames().filter((name) => {
+    const month = periodOfMonth(name);
+    return month.toMs > fromMs && month.fromMs < toMs;
+  });
+  return new Map(wanted.map((name) => [name, read(name) ?? ""]));
+}
+
+/** A damaged month counts as empty, and so comes back from the other nodes. */
+export function lanesIn(texts: Iterable<string>): Lanes {
+  return merge([...texts].flatMap((text) => parseLanes(text) ?? []));
+}
+
+export function addToMonths(lanes: Lanes): void {
+  for (const [name, part] of byMonth(lanes)) {
+    const old = read(name) ?? "";
+    const text = printLanes(merge([lanesIn([old]), part]));
+    if (text !== old) write(name, text);
+  }
+  for (const name of monthNames().slice(0, -MONTHS_KEPT)) rmSync(join(folder(), `${name}.json`));
+}
+
+export function readPosition(): Position | null {
+  try {
+    return Position.parse(JSON.parse(read(POSITION) ?? ""));
+  } catch {
+    return null;
+  }
+}
+
+export function writePosition(position: Position): void {
+  write(POSITION, JSON.stringify(position));
+}

@@ -1,0 +1,5 @@
+/** The record of how available the services were: its files, its upkeep, and its exchange between the nodes. */
+export { ownRecord } from "./exchange.ts";
+export { keepRecord } from "./keep.ts";
+export { quickLanes } from "./own.ts";
+export { readAvailability, readHistory } from "./read.ts";

@@ -1,0 +1,46 @@
+/** The record of all nodes together. Every node gets the same, as long as the same nodes answer. */
+import { clip, type Lanes, merge, printLanes, reportOf } from "../../availability/mod.ts";
+import { servicesOf } from "../../cib/mod.ts";
+import {
+  type Availability,
+  type AvailabilityRequest,
+  type History,
+  Problem,
+} from "../../status/mod.ts";
+import { parseXml } from "../../xml/mod.ts";
+import { askOthers, requireWholeView } from "./exchange.ts";
+import { lanesIn, readMonths } from "./files.ts";
+import { latestLanes, thoroughWitness } from "./own.ts";
+
+const USUAL_MS = 30 * 86_400_000;
+const PEER_MS = 10_000;
+
+/** The report is about the services that are configured now; the lanes also have deleted ones. */
+export async function readAvailability(
+  request: AvailabilityRequest,
+): Promise<{ report: Availability; lanes: Lanes }> {
+  await requireWholeView();
+  const toMs = Math.min(request.toMs ?? Infinity, Math.floor(Date.now() / 1000) * 1000);
+  const period = { fromMs: request.fromMs ?? toMs - USUAL_MS, toMs };
+  if (period.fromMs >= toMs)
+    throw new Problem(
+      400,
+      "request",
+      "The period has not begun, or ends before it begins",
+      "Name an earlier beginning.",
+    );
+  const [others, witness] = await Promise.all([
+    askOthers(period, true, PEER_MS),
+    thoroughWitness(),
+  ]);
+  const own = [latestLanes(witness), lanesIn(readMonths(period).values())];
+  const lanes = clip(merge([...own, others.lanes]), period);
+  const cib = parseXml(witness.records.cib ?? "");
+  const names = cib.ok ? servicesOf(cib.value).map(({ name }) => name) : [];
+  return { report: { ...reportOf(lanes, names, period), unanswered: others.unanswered }, lanes };
+}
+
+export async function readHistory(request: AvailabilityRequest): Promise<History> {
+  const { report, lanes } = await readAvailability(request);
+  return { ...report, lanes: printLanes(lanes) };
+}

@@ -1,0 +1,27 @@
+/** What of an overview concerns one service, for `muster status SERVICE` and the service's page. */
+import { assessed } from "./findings.ts";
+import type { Overview, ServiceState } from "./model.ts";
+import { partsOf } from "./services.ts";
+
+export function narrowedTo(overview: Overview, service: ServiceState): Overview {
+  const resources = partsOf(overview, service.resources);
+  const ids = resources.flatMap(({ id, parents }) => [id, ...parents]);
+  // An outage that names no resource, such as a lost quorum, concerns every service.
+  const findings = overview.findings.filter(({ resources: named, trait }) =>
+    named.length > 0 ? named.some((id) => ids.includes(id)) : trait === "outage",
+  );
+  const recent = overview.recent
+    ?.map((each) => ({
+      ...each,
+      absences: each.absences.filter((one) => ids.includes(one.service.split(" ")[0]!)),
+    }))
+    .filter(({ absences }) => absences.length > 0);
+  const narrowed = {
+    ...overview,
+    services: [service],
+    resources,
+    failures: overview.failures.filter(({ resource }) => ids.includes(resource)),
+    ...(recent && { recent }),
+  };
+  return assessed(narrowed, findings);
+}

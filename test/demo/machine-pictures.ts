@@ -1,0 +1,29 @@
+/** `machine-pictures.ts ADDRESS FOLDER`: the README's picture and some views, from a node of the lab. `test/lab/availability.ts` runs it. */
+import { join } from "node:path";
+import { launchChromium } from "../harness/browser.ts";
+
+const [address = "", folder = ""] = process.argv.slice(2);
+await using browser = await launchChromium(address);
+const page = await browser.newPage({
+  baseURL: `https://${address}:2224`,
+  ignoreHTTPSErrors: true,
+  locale: "en",
+  viewport: { width: 1000, height: 800 },
+});
+page.setDefaultTimeout(120_000);
+await page.goto("/");
+await page.getByLabel("User").fill("hacluster");
+await page.getByLabel("Password").fill("lab");
+await page.keyboard.press("Enter");
+await page.locator(".days").first().waitFor();
+const { y, height } = (await page.locator("main li.entry").first().boundingBox())!;
+const clip = { x: 0, y: 0, width: 1000, height: y + height };
+await page.screenshot({ path: join(folder, "page.png"), clip, fullPage: true });
+for (const [name, path] of Object.entries({
+  overview: "/",
+  service: "/ui/services/haproxy",
+  timeline: "/ui/timeline?hours=1",
+})) {
+  await page.goto(path);
+  await page.screenshot({ path: join(folder, `${name}.png`), fullPage: true });
+}
