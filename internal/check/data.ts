@@ -9,7 +9,7 @@ import {
 import { DEFAULT_TOKEN_MS } from "../corosync-conf/mod.ts";
 import { nameList, say } from "../messages/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
-import { type Cluster, idsOf } from "./cluster.ts";
+import { type Cluster, idsOf, usesNetwork } from "./cluster.ts";
 import { areaOf } from "./data-folders.ts";
 import { allPrimariesOf, isAddress, isStorage, type Primitive } from "./primitives.ts";
 import { parametersOf, Relations } from "./relations.ts";
@@ -80,7 +80,7 @@ export const DATA_CHECKS: readonly Check<Cluster>[] = [
     severity: "warning",
     *find({ conf, working: { config, cib } }) {
       const { token = Infinity, consensus = 0 } = conf?.timers ?? {};
-      const isShort = config.fencingEnabled && token < DEFAULT_TOKEN_MS;
+      const isShort = config.fencingEnabled && token < DEFAULT_TOKEN_MS && usesNetwork(conf!);
       const resources = isShort ? idsOf(primitivesWithData(cib)) : [];
       const values = { ids: nameList(resources), seconds: ((token + consensus) / 1000).toFixed(1) };
       if (resources.length > 0)
