@@ -188,7 +188,7 @@ test.skipIf(chromiumPath === null)(
         .getByText(/web.*node3/)
         .first()
         .waitFor();
-      const stories = await page.locator("main").innerText();
+      const stories = await page.locator("main").textContent();
       expect(stories).toMatch(/restart/);
       expect(stories).not.toMatch(/probably|disabled/);
       await open(page, "shop");

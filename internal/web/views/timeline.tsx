@@ -105,13 +105,19 @@ const Availability: FC<Props & { history: History; lanes: Lanes }> = (props) => 
   const nodes = overview.nodes
     .filter(({ type }) => type === "member")
     .map(({ name }) => row(laneKey("node", name), <NodeLink name={name} />));
+  // A young record would fill only the picture's edge.
+  const firstMs = Math.min(...lanes.values().map((lane) => lane[0]?.fromMs ?? Infinity));
   const period = { fromMs: String(history.fromMs), toMs: String(history.toMs) };
   return (
     <Card title={t("Availability")}>
       {(history.services.length > MOST_LANES || find !== "") && (
         <Search find={find} label="Find a service" kept={kept} />
       )}
-      <Picture period={history} groups={[services, nodes]} openMs={at} />
+      <Picture
+        period={{ fromMs: Math.min(firstMs, history.toMs - 60_000), toMs: history.toMs }}
+        groups={[services, nodes]}
+        openMs={at}
+      />
       <Pages {...shown} find={find} kept={kept} />
       {history.unanswered.map(({ node }) => (
         <small>
