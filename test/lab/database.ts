@@ -1,7 +1,7 @@
 /**
  * database.md on machines, and then Debian's Patroni on three others, each while a client writes numbered rows: five
  * planned switches, and crashes of the primary, which then boots again. Then a pair of each loses its standby.
- * See checks.ts for its use.
+ * See checks.ts for its use. ROUNDS (3) is how often the standby is lost in each way.
  */
 import { loadavg } from "node:os";
 import { ensure, runChecks } from "./checks.ts";
@@ -20,6 +20,8 @@ import { lab, must, until } from "./machines.ts";
 import { ensureNoDataStayBehind } from "./own-application/finding.ts";
 import { addHardware, removeHardware } from "./sbd/hardware.ts";
 import { initProven } from "./sbd/proven.ts";
+
+const ROUNDS = Number(process.env["ROUNDS"] ?? 3);
 
 /** Seconds, by the database's name and what was measured. */
 const figures = new Map<string, number>();
@@ -72,7 +74,7 @@ async function crash(database: Database, client: Client, what: string): Promise<
   ensureNoLoss(database, client);
 }
 
-/** It counts the longest of three pauses, since each manager looks only every few seconds. */
+/** It counts the longest of several pauses, since each manager looks only every few seconds. */
 async function loseStandby(
   database: Database,
   client: Client,
@@ -82,7 +84,7 @@ async function loseStandby(
 ): Promise<void> {
   const standby = database.nodes.find((node) => node !== primaryOf(database.nodes))!;
   const pauses: number[] = [];
-  while (pauses.length < 3) {
+  while (pauses.length < ROUNDS) {
     const fromS = Date.now() / 1000;
     await lose(standby);
     await client.writes(180);

@@ -1,6 +1,6 @@
 /** The guide's steps for changed limits, updates, tablespaces, a full disk and a major upgrade, each under a writing client. */
 import { readdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { ensure } from "../checks.ts";
 import { must, on, until } from "../machines.ts";
 import { VIP } from "../services.ts";
@@ -133,17 +133,15 @@ async function damageStandby(): Promise<void> {
 
 export async function majorUpgrade(): Promise<string> {
   const client = await setUp();
-  const { success } = Bun.spawnSync([
-    "cp",
-    "-a",
-    process.env["NEXT_POSTGRESQL"]!,
-    join(LAB_STATE, "fence/18"),
-  ]);
+  const programs = resolve(process.env["NEXT_POSTGRESQL"]!);
+  const { success } = Bun.spawnSync(["cp", "-a", programs, join(LAB_STATE, "fence/18")]);
   ensure(success, "NEXT_POSTGRESQL cannot be copied");
+  // They look for their files in the folder for which they were installed.
   for (const node of NODES)
     must(
       node,
-      "mkdir /usr/lib/postgresql/18; ln -s /lab/18/bin /usr/lib/postgresql/18; ln -s /lab/18/share /usr/share/postgresql/18",
+      `mkdir -p ${dirname(programs)} /usr/lib/postgresql/18; ln -s /lab/18 ${programs}
+      ln -s /lab/18/bin /usr/lib/postgresql/18; ln -s /lab/18/share /usr/share/postgresql/18`,
     );
   const [primary, ...standbys] = roles();
   const fromS = Date.now() / 1000;
