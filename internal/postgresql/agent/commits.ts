@@ -40,12 +40,13 @@ export async function chooseStandbys(
   return updateHolders(db, record, standbys, mayWait);
 }
 
-/** Whether a standby soon has all that the primary had, or at least more than before. */
+/** Whether a standby soon has all that the primary had, or at least more than before. A new connection alone shows nothing. */
 async function isAnyReceiving(db: Instance, before: Sending): Promise<boolean> {
-  const known = new Map(standbySenders(before).map(({ pid, flushed }) => [pid, flushed]));
+  const first = new Map<string, number>();
   const shows = (now: Sending): boolean =>
     standbySenders(now).some(
-      ({ pid, flushed }) => flushed >= before.flushed || flushed > (known.get(pid) ?? 0),
+      ({ name, flushed }) =>
+        flushed >= before.flushed || flushed > first.getOrInsert(name, flushed),
     );
   return (
     shows(before) || until(db, async () => shows(await db.local.sending()), SILENCE_MS, POLL_MS)

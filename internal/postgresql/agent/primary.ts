@@ -31,7 +31,10 @@ export async function lead(db: Instance, survey: Survey, sending: Sending): Prom
   const earlier = db.notes.get("positions");
   const isFirst = earlier.length === 0;
   db.notes.set("positions", [...earlier, sending.flushed].slice(-REPLAY_MONITORS));
-  if (isFirst) await begin(db);
+  if (isFirst) await forgetOrder(db, "promote", db.node);
+  // pg_rewind sees a new timeline only after a checkpoint. But during one, the server lets no waiting commit go, so a primary
+  // that may go on alone does that first.
+  if (earlier.length === (db.synchronous === "when-possible" ? 1 : 0)) db.local.beginCheckpoint();
   await tolerate(db, createRole(db));
   if (await tolerate(db, admitRole(db))) db.server.signal("reload");
   const standbys = measure(sending, earlier);
@@ -60,12 +63,6 @@ export async function lead(db: Instance, survey: Survey, sending: Sending): Prom
     "slots-lost": lostSlots(db, survey.slots).join(","),
     "slots-stay": stayingSlots(survey.slots).join(","),
   });
-}
-
-async function begin(db: Instance): Promise<void> {
-  // pg_rewind sees a new timeline only after a checkpoint.
-  db.local.beginCheckpoint();
-  await forgetOrder(db, "promote", db.node);
 }
 
 /** A standby is in sync if it has all that the primary had at the last monitor, and does not replay too late. */

@@ -24,12 +24,26 @@ test.each<[string, (standby: Node) => void, number]>([
   ["is stopped", (node) => node.world.manager.banned.add(node), 1_500],
   ["cannot reach the primary's port", (node) => (node.isBlocked = true), 11_000],
   ["hangs", ({ server }) => (server!.isDeaf = true), 11_000],
+  [
+    "connects again and again, but stores nothing",
+    ({ server }) => Object.assign(server!, { isDeaf: true, reconnects: true }),
+    11_000,
+  ],
 ])("writes go on after the standby %s", async (_, lose, mostMs) => {
   const [world, primary, standby] = await pair();
   lose(standby);
   await world.pass(28_000);
   expect(world.outageMs).toBeLessThan(mostMs);
   expect(primary.attributes.get("db-lag")).toBe("alone");
+});
+
+test("after a failover, writes do not wait for the new primary's first checkpoint", async () => {
+  const [world, primary, standby] = await pair();
+  standby.checkpointMs = 120_000;
+  primary.powerOff();
+  await world.untilWrites(FENCING_MS + 5_000);
+  world.bringBack(primary);
+  await world.untilWhole();
 });
 
 test("with synchronous: true, they wait for it", async () => {

@@ -32,6 +32,8 @@ export class Node {
   readonly settings: Record<string, string> = { max_connections: "100", hba_file: "/etc/hba" };
   server: Postgres | null = null;
   refusesToStart = false;
+  /** How long a checkpoint in the background keeps its server's checkpointer busy. */
+  checkpointMs = 0;
   processes: Process[] = [];
   attributes = new Map<string, string>();
   /** Its copy of the cluster's configuration. */

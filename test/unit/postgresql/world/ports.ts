@@ -250,7 +250,13 @@ function localOf(node: Node): Ports["local"] {
       return (await server()).commitsWait;
     },
     checkpoint: async (limitMs) => checkpoint(await server(limitMs)),
-    beginCheckpoint: () => checkpoint(node.server!),
+    beginCheckpoint() {
+      const own = node.server!;
+      checkpoint(own);
+      if (node.checkpointMs === 0) return;
+      own.isCheckpointerBusy = true;
+      void world.time.sleep(node.checkpointMs).then(() => (own.isCheckpointerBusy = false));
+    },
     async endSenders() {},
     async endReaders() {
       const own = await server();

@@ -67,6 +67,7 @@ export function isComplete(disk: Disk, folder: string): boolean {
 }
 
 let records = 0;
+let connections = 1_000;
 
 /** A server that runs. */
 export class Postgres {
@@ -80,6 +81,8 @@ export class Postgres {
   replay: Replay["state"] = "running";
   /** Its receiver hangs. */
   isDeaf = false;
+  /** Its receiver ends and returns all the time, as on a full disk. */
+  reconnects = false;
   /** Until it is free, commits wait or not as they did before. */
   isCheckpointerBusy = false;
   commitsWait = true;
@@ -196,7 +199,7 @@ export class Postgres {
 
   sending(standbys: Postgres[]): Sending {
     const senders = standbys.map((standby) => ({
-      pid: standby.name.charCodeAt(0),
+      pid: standby.reconnects ? ++connections : standby.name.charCodeAt(0),
       name: standby.name,
       isOurs: true,
       isStreaming: true,
