@@ -8,7 +8,7 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "请排除原因。如果数据已损坏，'pcs node attribute {node} {order}' 会将其移到一旁并重新复制。",
   "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
   "commits-wait.next":
-    "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。",
+    "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。如果设置了 synchronous=when-possible，所有失联节点都被隔离后，写入也会继续。",
   "replica.slots": "还没有复制槽 {slots} 的可用副本",
   "replica.next-slots":
     "故障转移到该节点会丢失复制槽。复制槽的消费者继续读取后，副本很快就可用，因此请检查消费者是否在运行，以及所有节点的 wal_level 是否为 logical。在此之前，计划内的操作会等待。",
@@ -19,7 +19,7 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "database-mistake.next": "请更正该行。正在运行的数据库不受影响，但停止后将无法再启动。",
   "database-not-synchronous.text": "{subject} 的一项配置覆盖了同步模式，因此故障转移可能丢失提交",
   "database-not-synchronous.next":
-    "请从 postgresql.conf 中或用 ALTER SYSTEM RESET 删除该配置，然后重新加载。如果提交不应等待备库，请改为在资源上设置 synchronous=false。",
+    "请从 postgresql.conf 中或用 ALTER SYSTEM RESET 删除该配置，然后重新加载。如果提交不应等待备库，请改为在资源上设置 synchronous=false。如果设置了 synchronous=when-possible，在完成其中一项之前，不会有备库接管。",
   "database-needs-restart.text": "{subject} 已更改的配置需要重启才能生效",
   "database-needs-restart.next":
     "对该数据库运行 'muster restart' 即可使其生效，其间只切换一次主库。",

@@ -7,7 +7,7 @@ export const ENGLISH_REPLICATION = {
     "Repair the cause. If the data are damaged, 'pcs node attribute {node} {order}' sets them aside and makes a new copy.",
   "commits-wait.text": "{subject} takes no writes, because no standby is connected",
   "commits-wait.next":
-    "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port.",
+    "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port. With synchronous=when-possible, they also go on once every lost node has been fenced.",
   "replica.slots": "it has no usable copy of the slot {slots} yet",
   "replica.next-slots":
     "A failover to that node would lose the slot. A copy becomes usable soon after the slot's consumer has read on, so check that the consumer runs, and that wal_level is logical on all nodes. Planned work waits until then.",
@@ -21,7 +21,7 @@ export const ENGLISH_REPLICATION = {
   "database-not-synchronous.text":
     "A setting of {subject} overrides its synchronous mode, so a failover can lose commits",
   "database-not-synchronous.next":
-    "Remove the setting from postgresql.conf, or with ALTER SYSTEM RESET, and reload. If commits are not to wait for a standby, set synchronous=false on the resource instead.",
+    "Remove the setting from postgresql.conf, or with ALTER SYSTEM RESET, and reload. If commits are not to wait for a standby, set synchronous=false on the resource instead. With synchronous=when-possible, no standby takes over until you do one of these.",
   "database-needs-restart.text": "Changed settings of {subject} wait for a restart",
   "database-needs-restart.next":
     "'muster restart' with the database's name applies them, with one switch.",
