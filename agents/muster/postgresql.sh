@@ -47,6 +47,7 @@ $(
 <action name="promote"      timeout="600s" />
 <action name="demote"       timeout="120s" />
 <action name="notify"       timeout="60s" />
+<action name="reload"       timeout="20s" />
 <action name="validate-all" timeout="20s" depth="0" />
 <action name="meta-data"    timeout="5s" />
 </actions>
@@ -56,7 +57,7 @@ END
 
 case $ACTION in
     meta-data) meta_data; exit $OCF_SUCCESS ;;
-    start | stop | monitor | promote | demote | validate-all) ;;
+    start | stop | monitor | promote | demote | reload | validate-all) ;;
     notify)
         # A switch waits for each notification, so those that the agent does not need end here.
         case $OCF_RESKEY_CRM_meta_notify_type-$OCF_RESKEY_CRM_meta_notify_operation in
@@ -65,7 +66,7 @@ case $ACTION in
             *) exit $OCF_SUCCESS ;;
         esac
         ;;
-    *) unimplemented "start|stop|monitor|promote|demote|notify|validate-all|meta-data" ;;
+    *) unimplemented "start|stop|monitor|promote|demote|notify|reload|validate-all|meta-data" ;;
 esac
 export HA_RSCTMP
 # shellcheck disable=SC2086

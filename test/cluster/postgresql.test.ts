@@ -273,8 +273,12 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
 
   async "a mistake in the settings is named, and does not even stop a switch"(db) {
     const [primary, next] = await db.whole();
+    db.setting("work_mem = 5MB");
+    db.must("muster", "reload", "db", next);
+    expect(db.sql(next, "show work_mem")).toBe("5MB");
     db.setting("wrok_mem = 64MB");
-    expect(await db.finding("database-mistake")).toMatch(/own\.conf:10 .*wrok_mem/);
+    expect(() => db.must("muster", "reload", "db")).toThrow(/wrok_mem/);
+    expect(await db.finding("database-mistake")).toMatch(/own\.conf:11 .*wrok_mem/);
     await db.until("all have seen it", () =>
       db.status().nodes.every(({ attributes }) => "db-mistake" in attributes),
     );

@@ -10,6 +10,7 @@ import { isRejoining, isRunning, startRejoining, stopRejoining, stopServer } fro
 import { beforePromotion, promote } from "./promotion.ts";
 import { rejoin } from "./rejoin.ts";
 import { publishRemarks } from "./remarks.ts";
+import { complaintAboutFiles } from "./settings.ts";
 
 /** The action of the process that rejoins in the background. */
 export const WORKER_ACTION = "rejoin-in-background";
@@ -25,6 +26,7 @@ const ACTIONS = new Map<string, (db: Instance) => unknown>([
   ["promote", promote],
   ["demote", demote],
   ["notify", notify],
+  ["reload", reload],
   ["validate-all", validateAll],
   [WORKER_ACTION, rejoin],
 ]);
@@ -115,6 +117,13 @@ async function stop(db: Instance): Promise<void> {
 async function forgetPrimaryWithoutQuorum(db: Instance): Promise<void> {
   if (db.synchronous === "when-possible" && (await db.cluster.lacksQuorum()))
     await publish(db, "has-seen-primary", "");
+}
+
+/** Only `muster reload` asks for this. A server that is being repaired reads its files when it starts. */
+async function reload(db: Instance): Promise<void> {
+  const complaint = await complaintAboutFiles(db);
+  if (complaint !== null) throw new Failure(complaint);
+  if (isRunning(db)) db.server.signal("reload");
 }
 
 /** A notification cannot fail. If the election does, the promotion finds no result. */
