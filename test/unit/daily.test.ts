@@ -216,9 +216,8 @@ test("it asks before a database loses its last replica, or stops beside a stale 
   expect(await paper.type("stop db")).toStartWith(
     `asked: the replica of db on ${one} is not in sync`,
   );
-  expect(await paper.type(`standby ${one} ${other}`)).toStartWith(
-    "asked: afterwards db would have no replica",
-  );
+  const { questions } = await paper.preview(`standby ${one} ${other}`);
+  expect(questions.map(english).at(-1)).toStartWith("afterwards db would have no replica");
   expect((await paper.preview(`standby ${one}`)).questions).toEqual([]);
 });
 
