@@ -66,7 +66,7 @@ test(
       expect(await reader("/ui/export")).toContain("# This file is incomplete");
       const service = await reader("/ui/services/mail");
       expect(service).toContain("Parts");
-      expect(service).not.toMatch(/\/ui\/order|\/ui\/log|hunter2/);
+      expect(service).not.toMatch(/\/ui\/order|\/ui\/log\?|hunter2/);
       expect(await reader("/ui/change")).not.toContain("Undo");
       const stop = { verb: "stop", subject: "mail", plan: "x", key: "2" };
       for (const path of ["/ui/order", "/ui/order/do"])

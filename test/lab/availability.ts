@@ -63,6 +63,7 @@ async function type(line: string, node = "node2"): Promise<void> {
 async function allBack(): Promise<void> {
   const isWhole = (): boolean => {
     for (const node of NODES) if (!on(node, "true").ok) lab("boot", node);
+    if (!on("node1", "crm_node -q").ok) return false;
     const { nodes = [] } = JSON.parse(on("node1", "muster status --json 2>/dev/null").out || "{}");
     return nodes.filter(({ state }: { state: string }) => state === "online").length === 3;
   };
@@ -143,9 +144,13 @@ async function figures(): Promise<string> {
   const toS = Math.floor(nowS());
   const seen = clients.map((each) => each.secondsDown(fromS));
   const command = `muster availability --from ${iso(fromS)} --to ${iso(toS)}`;
-  const reports = NODES.map(
-    (node): Availability["services"] => JSON.parse(must(node, `${command} --json`)).services,
-  );
+  const reportOn = (node: string): Availability =>
+    JSON.parse(must(node, `${command} --json 2>/dev/null`));
+  const silent = (): Availability["unanswered"] =>
+    NODES.flatMap((node) => reportOn(node).unanswered);
+  console.error(silent());
+  await until("all nodes answer", () => silent().length === 0, 60, 3_000);
+  const reports = NODES.map((node) => reportOn(node).services);
   console.error(must("node1", `${command}; muster incident timeline --brief`));
   const folder = process.env["PICTURES"];
   if (folder !== undefined) {
