@@ -65,7 +65,13 @@ export function figuresOf(name: string, lane: Lane): Figures {
     longest: outages
       .sort((a, b) => lengthOf(b) - lengthOf(a))
       .slice(0, MOST_LONGEST)
-      .map(({ spans: _, ...outage }) => outage),
+      .map(({ fromMs, toMs, planned, cause, message }) => ({
+        fromMs,
+        toMs,
+        planned,
+        cause,
+        message,
+      })),
   };
 }
 

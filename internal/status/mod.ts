@@ -11,7 +11,7 @@ export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
 export { fenceTargets } from "./fence-targets.ts";
 export { finding, findingId, gravestFirst, isOfCheck, messagesOf, sentencesOf } from "./finding.ts";
-export { assessed, brokenLinks, judge } from "./findings.ts";
+export { brokenLinks, judge } from "./findings.ts";
 export { type CheckedKind, FINDINGS, type FindingRow, isUnexplained, rowOf } from "./kinds.ts";
 export { addressesOnLink, endsOf, loseNetwork, stranded } from "./link-addresses.ts";
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";

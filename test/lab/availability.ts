@@ -202,20 +202,24 @@ async function cable(): Promise<string> {
   await Bun.sleep(20_000);
   const messages = (): string[] =>
     must("node1", "touch /lab/alerts; cat /lab/alerts").split("\n").filter(Boolean);
-  const [before, node] = [messages().length, nodeOf("haproxy")];
-  lab("unplug", node, "0");
-  await Bun.sleep(100_000);
-  const told = messages().slice(before);
-  lab("plug", node, "0");
-  await until("the end is told", () => messages().length > before + told.length, 240, 3_000);
-  await Bun.sleep(45_000);
-  const all = messages().slice(before);
-  console.error(all.join("\n"));
-  ensure(
-    told.length === 1 && all.length === 2,
-    `${told.length} messages for the fault, ${all.length} in all`,
-  );
-  return "one message for the fault, and one for its end";
+  const busy = nodeOf("haproxy");
+  for (const node of [NODES.find((each) => each !== busy)!, busy]) {
+    const before = messages().length;
+    lab("unplug", node, "0");
+    await Bun.sleep(70_000);
+    const told = messages().length - before;
+    lab("plug", node, "0");
+    await until("the end is told", () => messages().length > before + told, 700, 3_000);
+    await Bun.sleep(30_000);
+    const all = messages()
+      .slice(before)
+      .map((each) => JSON.parse(each).subject);
+    ensure(
+      told === 1 && all.length === 2,
+      `${told} messages for the cable of ${node}, and in all: ${all.join("; ")}`,
+    );
+  }
+  return "one message for the fault and one for its end, on an idle node and on the one with the address";
 }
 
 await runChecks({ nodes: 3, bare: true, prepare }, [
