@@ -1,5 +1,7 @@
 /** The manual's list of findings, made from the tables. `bun test/reference.ts` writes it. */
+
 import { CHECKS } from "../internal/check/mod.ts";
+import { english, say } from "../internal/messages/mod.ts";
 import { FINDINGS, type FindingRow } from "../internal/status/mod.ts";
 
 const STATE_HEAD = `### The present state
@@ -17,23 +19,27 @@ export function findingLists(): string {
         basis === "guessed" ? basis : severity,
         `* \`${id}\`: ${title}${limit ? ` (L${limit})` : ""}`,
       ]),
-      "\n",
     ),
   ]);
   const states = bySeverity(
-    Object.entries<FindingRow>(FINDINGS).map(([kind, { severity, basis }]) => [
+    Object.entries<FindingRow>(FINDINGS).map(([kind, { severity, basis, about }]) => [
       basis === "guessed" ? basis : severity,
-      `\`${kind}\``,
+      `* \`${kind}\`: ${meaningOf(kind as keyof typeof FINDINGS, about)}`,
     ]),
-    ", ",
   );
   return [...checks, STATE_HEAD, ...states].join("\n");
 }
 
+/** The finding's own sentence, with a word in capitals for each value. */
+function meaningOf(kind: keyof typeof FINDINGS, about: FindingRow["about"]): string {
+  const subject = { resource: "RESOURCE", node: "NODE", fencing: "NODE", cluster: "NAME" }[about];
+  return english(say(`${kind}.text`, { subject }));
+}
+
 /** One labelled paragraph for each severity that has entries, the gravest first. */
-function bySeverity(entries: [keyof typeof LABELS, string][], separator: string): string[] {
+function bySeverity(entries: [keyof typeof LABELS, string][]): string[] {
   return Object.entries(LABELS).flatMap(([wanted, label]) => {
     const texts = entries.filter(([severity]) => severity === wanted).map(([, text]) => text);
-    return texts.length === 0 ? [] : [`${label}:\n\n${texts.join(separator)}\n`];
+    return texts.length === 0 ? [] : [`${label}:\n\n${texts.join("\n")}\n`];
   });
 }
