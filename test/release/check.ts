@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import { $ } from "bun";
 import { choose } from "../lab/checks.ts";
 import { LAB_DIR } from "../lab/machines.ts";
-import { inTurn, RECORD, readPasses, recordPass, rotationTable } from "./rotation.ts";
+import { inTurn, RECORD, readPasses, recordRun, rotationTable } from "./rotation.ts";
 import { ROTATION } from "./rotation-steps.ts";
 import { endSteps, runStep } from "./run-steps.ts";
 import { BUILD, GATE, type Step } from "./steps.ts";
@@ -49,10 +49,14 @@ async function runInTurn(steps: Iterable<Step>): Promise<void> {
   for (const step of steps) {
     const begunMs = performance.now();
     const folder = join(LAB_DIR, "release-check", commit);
-    const { passed, result } = await runStep(step, folder, async () => {
+    const { passed, result } = await runStep(step, folder, async (hasPassed) => {
       await requireCommit();
-      const pass = { commit: commit.slice(0, 8), date: new Date().toISOString() };
-      if (ROTATION.includes(step)) recordPass(step.name, { ...pass, minutes: minutes(begunMs) });
+      const run = {
+        commit: commit.slice(0, 8),
+        date: new Date().toISOString(),
+        minutes: minutes(begunMs),
+      };
+      if (ROTATION.includes(step)) recordRun(step.name, run, hasPassed);
     });
     console.log(`| ${step.name} | ${result} |`);
     if (!passed) process.exitCode = 1;

@@ -76,7 +76,7 @@ const OF_CLUSTERS: Step[] = [
   fromOutside(inLab("database-major", "database-life local major-upgrade"), "NEXT_POSTGRESQL"),
   ...["applications", "availability", "daily", "database-life", "galera", "openstack"].map(ours),
   inLab("own-application", "own-application local stays-behind no-data container timer"),
-  ...["takeover", "mixed", "refused"].map((name) => inLab(name, name)),
+  ...["mixed", "refused"].map((name) => inLab(name, name)),
   inLab("check", "check local mistakes failures pair guides size others"),
   ...["sbd", "quorum-device", "sites", "moments", "commands", "edges", "signals"].map(ours),
   ...["rights", "pcsd", "outages", "ring-changes", "real-services", "stock-databases"].map(ours),
@@ -121,9 +121,13 @@ const BESIDE_ORIGINALS: Step[] = [
 ];
 
 const OF_PACKAGES: Step[] = [
-  byItself("install", `test/lab/install.sh ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
   byItself("lint", `bun test/lab/lint.ts ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
   inLab("bare", "bare"),
+  {
+    name: "page-forms",
+    command: "bun test/demo/forms.ts",
+    needs: programs("chromium", "unshare", "ip"),
+  },
   ...["debian-11", "units"].map((name) => onPlatform(name)),
   onPlatform("old-glibc", "", ...programs("micromamba", "nm"), ...libraries("libcpg.so.4")),
   onPlatform("package-managers", `${LAST_RELEASE}/packages/muster-[0-9]*.rpm`),

@@ -1,4 +1,4 @@
-/** The slow steps take turns. rotation.json records the commit on which each of them has last passed. */
+/** The slow steps take turns. rotation.json records the commit on which each of them has last passed, and a failure since. */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Step } from "./steps.ts";
 
@@ -11,14 +11,19 @@ export interface Pass {
   minutes: number;
 }
 
-export type Passes = Record<string, Pass>;
+export type Passes = Record<string, Partial<Pass> & { failed?: Pass }>;
 
 export function readPasses(): Passes {
   return JSON.parse(readFileSync(RECORD, "utf8"));
 }
 
-export function recordPass(name: string, pass: Pass): void {
-  const sorted = Object.entries({ ...readPasses(), [name]: pass }).toSorted(([a], [b]) =>
+/** A failure keeps the last pass beside it, and a pass ends the failure. */
+export function withRun(passes: Passes, name: string, run: Pass, hasPassed: boolean): Passes {
+  return { ...passes, [name]: hasPassed ? run : { ...passes[name], failed: run } };
+}
+
+export function recordRun(name: string, run: Pass, hasPassed: boolean): void {
+  const sorted = Object.entries(withRun(readPasses(), name, run, hasPassed)).toSorted(([a], [b]) =>
     a.localeCompare(b),
   );
   writeFileSync(RECORD, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`);
@@ -45,9 +50,13 @@ export function* inTurn(
 
 export function rotationTable(steps: readonly Step[], passes: Passes): string {
   const rows = oldestFirst(steps, passes).map(({ name }) => {
-    const pass = passes[name];
-    const cells = pass ? [pass.commit, pass.date.slice(0, 10), pass.minutes] : ["never", "", ""];
+    const { commit = "never", date = "", minutes = "", failed } = passes[name] ?? {};
+    const cells = [commit, date.slice(0, 10), minutes, failed?.commit ?? ""];
     return `| ${[name, ...cells].join(" | ")} |`;
   });
-  return ["| step | last passed on | date | minutes |", "|---|---|---|---|", ...rows].join("\n");
+  return [
+    "| step | last passed on | date | minutes | failed since on |",
+    "|---|---|---|---|---|",
+    ...rows,
+  ].join("\n");
 }

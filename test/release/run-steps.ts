@@ -51,7 +51,7 @@ async function succeeds({ name, command }: Step, folder: string, log: string): P
 export async function runStep(
   step: Step,
   folder: string,
-  beforeRecord: () => Promise<void> = async () => {},
+  beforeRecord: (hasPassed: boolean) => Promise<void> = async () => {},
 ): Promise<{ passed: boolean; result: string }> {
   const { name, needs = [] } = step;
   const record = join(folder, `${name}.passed`);
@@ -68,10 +68,10 @@ export async function runStep(
   const begunMs = performance.now();
   const success = await succeeds(step, folder, log);
   const time = `${Math.round((performance.now() - begunMs) / 1000)} s`;
+  const isWhole = !success || !SKIP.test(readFileSync(log, "utf8"));
+  await beforeRecord(success && isWhole);
   if (!success) return { passed: false, result: `FAILED after ${time}: see ${log}` };
-  if (SKIP.test(readFileSync(log, "utf8")))
-    return { passed: false, result: `FAILED, because a part was left out: see ${log}` };
-  await beforeRecord();
+  if (!isWhole) return { passed: false, result: `FAILED, because a part was left out: see ${log}` };
   const result = `passed in ${time}${attempt > 1 ? `, at attempt ${attempt}` : ""}`;
   writeFileSync(record, result);
   return { passed: true, result };

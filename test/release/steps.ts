@@ -147,6 +147,12 @@ const OF_PACKAGES: Step[] = [
     command: `RELEASED=${LAST_RELEASE}/packages bun test/lab/packages.ts ${PACKAGED}/packages`,
     needs: [unusable],
   },
+  {
+    name: "install",
+    command: `test/lab/install.sh ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`,
+    needs: [unusable],
+  },
+  inLab("takeover", "takeover"),
   onPlatform("debian-12"),
 ];
 

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { inTurn, readPasses } from "../release/rotation.ts";
+import { inTurn, readPasses, rotationTable, withRun } from "../release/rotation.ts";
 import { ROTATION } from "../release/rotation-steps.ts";
 import { runStep } from "../release/run-steps.ts";
 import { GATE } from "../release/steps.ts";
@@ -54,6 +54,23 @@ test("the rotation begins with what has never passed, and leaves out what does n
     ["new", "old", "long", "recent"],
     ["new", "old", "recent"],
     ["new"],
+  ]);
+});
+
+test("the rotation's table shows a failure beside the last pass, until the next pass", () => {
+  const run = (commit: string) => ({ commit, date: "2027-01-04T00:00:00Z", minutes: 3 });
+  const failed = withRun({ step: run("aaa") }, "step", run("bbb"), false);
+  const rows = [
+    failed,
+    withRun(failed, "step", run("ccc"), true),
+    withRun({}, "step", run("ddd"), false),
+  ];
+  expect(
+    rows.map((each) => rotationTable([{ name: "step", command: "" }], each).split("\n")[2]),
+  ).toEqual([
+    "| step | aaa | 2027-01-04 | 3 | bbb |",
+    "| step | ccc | 2027-01-04 | 3 |  |",
+    "| step | never |  |  | ddd |",
   ]);
 });
 
