@@ -268,6 +268,7 @@ export class Fencer {
       case "offers": {
         const { id, offers } = message;
         this.#operations.get(id)?.offered(from, offers);
+        this.#disownUnknown(id);
         break;
       }
       case "execute":
@@ -285,6 +286,9 @@ export class Fencer {
         this.#ended(message.record, message.tookMs);
         break;
       case "history":
+        if (message.unknown !== undefined) this.#history.dropPending(message.unknown);
+        for (const { id, origin } of message.records.filter(isPending))
+          if (origin === this.#context.self) this.#disownUnknown(id);
         this.#headStart.durations.merge(message.tookMs ?? {});
         // What nobody leads any more would never end, and later requests would join it.
         this.#history.merge(
@@ -295,6 +299,15 @@ export class Fencer {
         this.#history.clean(message.target);
         break;
     }
+  }
+
+  /**
+   * A node that has just joined cannot know that a request has joined an earlier one, and takes it for an operation.
+   * That would never end, and its target would start nothing meanwhile.
+   */
+  #disownUnknown(id: string): void {
+    if (this.#history.get(id) === undefined)
+      this.#send({ kind: "history", records: [], unknown: id });
   }
 
   #query(from: string, query: Query): void {

@@ -36,6 +36,11 @@ export class History {
     this.#records = new Map(sorted.map((record) => [record.id, record]));
   }
 
+  dropPending(id: string): void {
+    const record = this.#records.get(id);
+    if (record !== undefined && isPending(record)) this.#records.delete(id);
+  }
+
   /** Forgets what has ended, of one target or of all. */
   clean(target: string | null): void {
     for (const record of Array.from(this.#records.values())) {

@@ -64,6 +64,8 @@ export const fenceMessage = z.discriminatedUnion("kind", [
     records: z.array(record),
     /** By target: how long its last fencing took. */
     tookMs: z.record(text, z.number()).optional(),
+    /** The id of an operation that the sender was expected to lead, and does not know. */
+    unknown: text.optional(),
   }),
   z.object({ kind: z.literal("history-cleanup"), target: text.nullable() }),
 ]);

@@ -433,6 +433,17 @@ describe("requests together", () => {
     expect(cluster.fencers.get("n2")!.history(null)).toHaveLength(1);
   });
 
+  test("a node that has not heard of the first request keeps no operation for the second", () => {
+    const cluster = new Cluster(cib(device("ipmi", HOSTS)));
+    cluster.membership(["n1", "n2"]);
+    cluster.fence("n1", { requestId: "a" });
+    // The second request reaches n3 before the history does.
+    cluster.members = ["n1", "n2", "n3"];
+    cluster.fence("n2", { requestId: "b" });
+    cluster.answer(ok);
+    expect(cluster.fencers.get("n3")!.isFencing("n3")).toBe(false);
+  });
+
   test("the leader's death is a failure for who joined it", () => {
     const cluster = new Cluster(cib(device("ipmi", HOSTS)));
     cluster.fence("n1", { requestId: "a" });
