@@ -21,6 +21,8 @@ interface Instance {
   knownMs: number;
   /** The same two times, as they were just before its last start. */
   beforeStart: Moments;
+  /** Its node has declined the last start that was ordered, because it was being fenced or had no lease. */
+  isDeclined: boolean;
   /** What its agent believes; null while it does not run. */
   view: View | null;
 }
@@ -61,6 +63,14 @@ export class PeerViews {
     cluster.onConfirmed.push((node) => {
       for (const id of this.#instances.keys()) this.#of(id, node).knownMs = cluster.queue.nowMs;
     });
+    cluster.onNote.push((node, text) => {
+      const [, resource] = /^(\S+?)(?::\d+)?_start_0 is not carried out/.exec(text) ?? [];
+      if (resource !== undefined && this.#instances.has(resource))
+        this.#of(resource, node).isDeclined = true;
+      // A machine that resumes can lose and regain its quorum between two looks.
+      if (text.startsWith("Quorum lost"))
+        this.#leaders.set(node, { dc: "", sinceMs: cluster.queue.nowMs });
+    });
     cluster.onScheduled.push((cib) => {
       if (this.#instances.keys().some((id) => isLeftAlone(cib, id)))
         this.#leftAloneMs = cluster.queue.nowMs;
@@ -78,7 +88,15 @@ export class PeerViews {
     const last = { action: "", atMs: 0 };
     const beforeStart = { changedMs: 0, knownMs: 0 };
     if (!all.has(node))
-      all.set(node, { starts: 0, last, promotedMs: 0, knownMs: 0, beforeStart, view: null });
+      all.set(node, {
+        starts: 0,
+        last,
+        promotedMs: 0,
+        knownMs: 0,
+        beforeStart,
+        isDeclined: false,
+        view: null,
+      });
     return all.get(node)!;
   }
 
@@ -95,6 +113,7 @@ export class PeerViews {
     if (action === "stop") own.view = null;
     if (action !== "start") return;
     own.starts += 1;
+    own.isDeclined = false;
     own.view = { running: new Map(), promoted: new Set() };
     this.#learn(deed, own.view);
   }
@@ -114,7 +133,12 @@ export class PeerViews {
     if (view === null || meta("notify_type") !== "post") return;
     const task = meta("notify_operation")!;
     for (const peer of listOf(deed, task)) {
-      const { starts, beforeStart } = this.#of(resource, peer);
+      const { starts, beforeStart, isDeclined } = this.#of(resource, peer);
+      // As in Pacemaker, the notification follows even so. No stop corrects it, since nothing runs there.
+      if (task === "start" && isDeclined) {
+        this.#cluster.excuse("a notification of a start that its node has declined");
+        continue;
+      }
       const isUntold = task === "start" && (view.running.get(peer) ?? starts) !== starts;
       if (isUntold)
         this.#wrong(resource, node, peer, "hears of its start, but not of its stop", beforeStart);

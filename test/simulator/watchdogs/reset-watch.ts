@@ -145,8 +145,7 @@ export class ResetWatch {
       const wasQuorateMs = this.#quorateMs.get(machine) ?? Infinity;
       if (engine?.quorum?.quorate && !ring.forming) this.#quorateMs.set(machine, queue.nowMs);
       // No lease and watchdog together are shorter than this.
-      else if (queue.nowMs - wasQuorateMs > watchdogMs! && this.#quorateMs.delete(machine))
-        machine.outlivedResets += 1;
+      else if (queue.nowMs - wasQuorateMs > watchdogMs!) machine.outlivedResets += 1;
     }
   }
 
