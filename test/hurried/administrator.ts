@@ -156,8 +156,7 @@ class Administrator {
       );
     }
     if (condition !== "node off") return;
-    this.#ground.powerOff(odd);
-    world.forget(odd);
+    world.powerOff(odd, () => this.#ground.powerOff(odd));
     this.#nodes = NODES.filter((node) => node !== odd);
     await this.#until(async () => (await this.#must("crm_mon -1")).includes(`OFFLINE: [ ${odd} ]`));
     await this.#until(() => this.#down().length === 0);

@@ -92,15 +92,16 @@ export class World implements Disposable {
     appendFileSync(join(this.#folder, "events"), `broken db ${node}\n`);
   }
 
-  /** After a power loss. */
-  forget(node: string): void {
+  /** The node's resources end before `cut` is called, because on a busy machine the others take over before it returns. */
+  powerOff(node: string, cut: () => void): void {
     this.catchUp();
     if (this.#primary === node) this.set("primary", false);
     this.set(`current.${node}`, false);
-    for (const name of readdirSync(this.#folder))
-      if (name.startsWith(`${node}.`)) this.set(name, false);
     for (const [id, nodes] of this.#running)
       if (nodes.has(node)) appendFileSync(join(this.#folder, "events"), `stopped ${id} ${node}\n`);
+    cut();
+    for (const name of readdirSync(this.#folder))
+      if (name.startsWith(`${node}.`)) this.set(name, false);
   }
 
   /** Whether the node has the database's newest data. */
