@@ -5,6 +5,7 @@
  */
 import { type Check, ensure, runChecks } from "./checks.ts";
 import { install, lab, must, on, until } from "./machines.ts";
+import { net } from "./web-service/neighbour.ts";
 import {
   CHECK,
   Client,
@@ -100,11 +101,6 @@ async function lasting(
   ensure(holder() === before, `${VIP} has moved, although no node was better`);
   return nowS() - sinceS;
 }
-
-const net = (line: string): void => {
-  const { ok, out } = lab("net", "sh", "-ec", line);
-  ensure(ok, out);
-};
 
 /** An address in a network that the ring does not use, on top of the second link. */
 function ofNetwork(name: string, address: string, setUp: () => void): Check {

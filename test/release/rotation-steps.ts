@@ -70,6 +70,7 @@ const OF_CLUSTERS: Step[] = [
     `EARLIER_DEB=${debIn(released("0.4.0"))}`,
     inLab("watchdog-upgrade", "watchdog-life local upgrade"),
   ),
+  given(`EARLIER_DEB=${debIn(released("0.6.0"))}`, ours("early-address")),
   given(`EARLIER_DEB=${LAST_DEB}`, inLab("database-upgrade", "database-life local upgrade")),
   inLab("database-faults", "database-faults local faults control planted"),
   inLab("database-pair", "database-faults local pair"),

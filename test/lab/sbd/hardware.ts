@@ -1,5 +1,5 @@
 /** Shared disks and watchdogs for the lab's nodes; `hardware.py` makes them. */
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ensure } from "../checks.ts";
 import { LAB, LAB_DIR, must } from "../machines.ts";
@@ -47,6 +47,12 @@ export function setDisks(
 /** The nodes that their watchdogs have reset, in order. */
 export function resets(): string[] {
   return readFileSync(join(FOLDER, "resets"), "utf8").match(/^\S+/gm) ?? [];
+}
+
+/** A machine without power has no watchdog that would reset it after its next boot. */
+export function disarm(node: string): void {
+  const watchdog = join(FOLDER, `${node}.watchdog`);
+  if (existsSync(watchdog)) writeFileSync(watchdog, "V");
 }
 
 /** Turns one of the switches on or off that the head of hardware.py names. */

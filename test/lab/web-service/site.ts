@@ -79,10 +79,10 @@ export class Client implements Disposable {
   readonly #file: string;
   readonly #child: Bun.Subprocess;
 
-  constructor(address = VIP, port = 80) {
+  constructor(address = VIP, port = 80, namespace = `halab-${process.env["LAB_ID"]}`) {
     this.#file = join(LAB_DIR, "run", process.env["LAB_ID"]!, `answers-${address}`);
     writeFileSync(this.#file, "");
-    const network = `--net=/run/netns/halab-${process.env["LAB_ID"]}`;
+    const network = `--net=/run/netns/${namespace}`;
     this.#child = Bun.spawn([
       "nsenter",
       network,
