@@ -1,8 +1,17 @@
 /**
- * Debian's keepalived with a curl script, and both web examples, under the same eight faults. FAULTS and STACKS choose
- * some of them by name.
+ * Debian's keepalived with a curl script, and the web examples on several clusters of `muster init`, under the same faults.
+ * FAULTS and STACKS choose some of them by name.
  */
-import { install, lab, must, on, until } from "../lab/machines.ts";
+import { install, lab, must, on } from "../lab/machines.ts";
+import { removeHardware } from "../lab/sbd/hardware.ts";
+import { makeMachines } from "../lab/services.ts";
+import {
+  initByWatchdog,
+  LOSSES,
+  membersOf,
+  recover,
+  type Shape,
+} from "../lab/web-service/by-watchdog.ts";
 import {
   CHECK,
   Client,
@@ -52,11 +61,9 @@ const FAULTS: Record<string, Fault> = {
     repair: (node, isOurs) =>
       on(node, isOurs ? "pcs node unstandby" : "systemctl start keepalived"),
   },
-  "powered-off": {
-    aim: 1,
-    cause: (node) => lab("kill", node),
-    repair: (node) => lab("boot", node),
-  },
+  "powered-off": { aim: 1, ...LOSSES["power loss"] },
+  paused: { aim: 1, ...LOSSES.freeze },
+  // Its processes stand still, but its kernel answers for the address.
   frozen: {
     aim: 1.2,
     cause: (node) => lab("freeze", node),
@@ -70,7 +77,24 @@ const BREAKABLE = `sed -i '/bind/a\\
   http-request set-var(proc.sick) bool(0) if { path /mend }\\
   http-request return status 503 if { var(proc.sick) -m bool }' /etc/haproxy/haproxy.cfg`;
 
-const STACKS: Record<string, { title: string; begin(): void; only?: string[] }> = {
+interface Stack {
+  title: string;
+  begin(): void;
+  only?: string[];
+  /** Without it, the cluster has a fence device and two networks. */
+  shape?: Shape;
+  /** In place of the faults' aims, for the loss of a node. */
+  aimS?: number;
+}
+
+const byWatchdog = (shape: Shape, title: string, ...more: string[]): Stack => ({
+  title: `haproxy on ${title}`,
+  begin: () => example(`haproxy ${CHECK}`),
+  only: ["cut", "powered-off", "paused", ...more],
+  shape,
+});
+
+const STACKS: Record<string, Stack> = {
   haproxy: { title: "haproxy on all nodes", begin: () => example(`haproxy ${CHECK}`) },
   service: { title: "haproxy on one node", begin: () => example(`service unit=haproxy ${CHECK}`) },
   quick: {
@@ -86,37 +110,23 @@ const STACKS: Record<string, { title: string; begin(): void; only?: string[] }> 
     },
     only: ["hung", "answers-503"],
   },
-  fast: {
-    title: "haproxy with failover=fast",
-    begin() {
-      example(`haproxy ${CHECK} failover=fast`);
-      must("node1", "pcs cluster config update totem token=1000 token_coefficient=0");
-    },
-    only: ["frozen"],
-  },
+  stateless: byWatchdog("stateless", "three stateless nodes"),
+  three: { ...byWatchdog("three", "three nodes with unproven watchdogs", "moved"), aimS: 8.5 },
+  pair: { ...byWatchdog("pair", "a pair with an arbitrator"), aimS: 8.5 },
 };
 
-function chosen<T>(all: Record<string, T>, variable: string): [string, T][] {
-  return Object.entries(all).filter(
-    ([name]) => process.env[variable]?.split(" ").includes(name) ?? true,
-  );
+export function isChosen(variable: "FAULTS" | "STACKS", name: string): boolean {
+  return process.env[variable]?.split(" ").includes(name) ?? true;
 }
 
-/** The median of the client's outages; Infinity if the service stays down even once. */
-async function outage(
-  client: Client,
-  [name, fault]: [string, Fault],
-  isOurs: boolean,
-): Promise<number> {
+/** The median of the client's outages; Infinity if the service stays down even once. `members` is null for keepalived. */
+async function outage([name, fault]: [string, Fault], members: string[] | null): Promise<number> {
+  using client = new Client();
+  const isOurs = members !== null;
   const outages: number[] = [];
   while (outages.length < Number(process.env["RUNS"] ?? 3)) {
     if (isOurs) {
-      await until(
-        "all nodes are online",
-        () => on("node1", "crm_mon -1").out.includes(`Online: [ ${NODES.join(" ")} ]`),
-        120,
-        1_000,
-      );
+      await recover(members);
       on("node1", "pcs resource cleanup; timeout 60 crm_resource --wait");
     }
     // The fault must not always fall at the same point between two checks.
@@ -140,39 +150,50 @@ async function outage(
   return outages.includes(Infinity) ? Infinity : median(outages);
 }
 
-export async function besideKeepalived(): Promise<
-  { title: string; aim: number; ours: number; theirs: number }[]
-> {
-  const faults = chosen(FAULTS, "FAULTS");
+/** Of the stacks with these names. */
+export async function besideKeepalived(
+  names: string[],
+): Promise<{ title: string; aim: number; ours: number; theirs: number }[]> {
+  const faults = Object.entries(FAULTS).filter(([name]) => isChosen("FAULTS", name));
+  const stacks = names.filter((name) => isChosen("STACKS", name)).map((name) => STACKS[name]!);
+  const faultsOf = ({ only }: Stack): typeof faults =>
+    faults.filter(([name]) => only?.includes(name) ?? true);
   try {
-    lab("up", rootWithKeepalived(), "3");
-    lab("reboots", "off");
+    const theirs = new Map<string, number>();
+    await makeMachines(rootWithKeepalived(), 3);
     everywhere(BREAKABLE);
-    using client = new Client();
     for (const [at, node] of NODES.entries())
       must(
         node,
         `echo '${keepalivedConf(110 - 10 * at)}' > /etc/keepalived/keepalived.conf; systemctl enable --now haproxy keepalived`,
       );
-    const theirs = new Map<string, number>();
-    for (const fault of faults) theirs.set(fault[0], await outage(client, fault, false));
-    everywhere("systemctl disable --now keepalived haproxy");
-    init();
+    for (const fault of new Set(stacks.flatMap(faultsOf)))
+      theirs.set(fault[0], await outage(fault, null));
     const rows = [];
-    for (const [, { title, begin, only }] of chosen(STACKS, "STACKS")) {
-      begin();
-      for (const fault of faults.filter(([name]) => only?.includes(name) ?? true)) {
-        const [name, { aim }] = fault;
-        rows.push({
-          title: `${title}, ${name}, beside keepalived`,
-          aim,
-          ours: await outage(client, fault, true),
-          theirs: theirs.get(name)!,
-        });
+    for (const [shape, alike] of Map.groupBy(stacks, (stack) => stack.shape)) {
+      await makeMachines(rootWithKeepalived(), 3);
+      lab("reboots", "off");
+      everywhere(BREAKABLE);
+      await (shape ? initByWatchdog(shape) : init());
+      const members = shape ? membersOf(shape) : NODES;
+      for (const stack of alike) {
+        await recover(members);
+        stack.begin();
+        for (const fault of faultsOf(stack)) {
+          const [name, { aim }] = fault;
+          const aimS = name === "moved" ? undefined : stack.aimS;
+          rows.push({
+            title: `${stack.title}, ${name}, beside keepalived`,
+            aim: aimS === undefined ? aim : aimS / theirs.get(name)!,
+            ours: await outage(fault, members),
+            theirs: theirs.get(name)!,
+          });
+        }
       }
     }
     return rows;
   } finally {
+    removeHardware();
     lab("down");
   }
 }

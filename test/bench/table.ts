@@ -12,7 +12,7 @@ import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { LAB, lab, quickPackage, unusable } from "../lab/machines.ts";
 import { ipmiOutages, sbdOutages } from "./fence-devices.ts";
-import { besideKeepalived } from "./keepalived.ts";
+import { besideKeepalived, isChosen } from "./keepalived.ts";
 import { median as medianOf } from "./median.ts";
 import { watchdogOutage } from "./watchdogs.ts";
 
@@ -26,6 +26,11 @@ const CLUSTER_PARTS = [
   "idle",
 ];
 const PARTS = ["keepalived", "ipmi", "sbd", "watchdog", ...CLUSTER_PARTS, "ring"];
+/** The stacks of keepalived.ts, by part. The part `watchdog` also has the stack `proven`: a service that waits for the fencing. */
+const WEB_STACKS: Record<string, string[]> = {
+  keepalived: ["haproxy", "service", "quick", "stateless"],
+  watchdog: ["three", "pair"],
+};
 /** How much longer the loss of the first node of an SBD pair may take than that of the second. */
 const SBD_HEAD_START_S = 10;
 const RING_SIZES = [64, 1024, 8192];
@@ -104,7 +109,7 @@ function measureCluster(stack: string, parts: string[]): Figure[] {
 function tableLine(title: string, unit: string, aim: number, ours: number, theirs: number): string {
   const shown = (value: number): string => `${Number(value.toPrecision(2))} ${unit}`;
   const ratio = ours / theirs;
-  const verdict = ratio <= aim ? `${aim}` : `${aim}, missed`;
+  const verdict = `${Number(aim.toFixed(2))}${ratio <= aim ? "" : ", missed"}`;
   return `| ${title} | ${shown(ours)} | ${shown(theirs)} | ${ratio.toFixed(2)} | ${verdict} |`;
 }
 
@@ -136,8 +141,8 @@ async function ipmiLines(): Promise<string[]> {
   ];
 }
 
-async function keepalivedLines(): Promise<string[]> {
-  const rows = await besideKeepalived();
+async function keepalivedLines(stacks: string[]): Promise<string[]> {
+  const rows = await besideKeepalived(stacks);
   if (rows.some(({ ours }) => ours === Infinity)) process.exitCode = 1;
   return rows.map(({ title, aim, ours, theirs }) => tableLine(title, "s", aim, ours, theirs));
 }
@@ -195,9 +200,10 @@ if (obstacle !== null || !parts.every((part) => PARTS.includes(part))) {
 process.env["LAB_DEB"] ??= quickPackage();
 console.log(`Load at the start: ${loadavg()[0]!.toFixed(2)}\n`);
 const lines = parts.includes("ipmi") ? await ipmiLines() : [];
-if (parts.includes("keepalived")) lines.push(...(await keepalivedLines()));
+const webStacks = parts.flatMap((part) => WEB_STACKS[part] ?? []);
+if (webStacks.length > 0) lines.push(...(await keepalivedLines(webStacks)));
 if (parts.includes("sbd")) lines.push(await sbdLine());
-if (parts.includes("watchdog"))
+if (parts.includes("watchdog") && isChosen("STACKS", "proven"))
   lines.push(
     await watchdogLine("three nodes", 3, 20),
     await watchdogLine("pair with arbitrator", 2, 25),
