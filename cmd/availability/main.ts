@@ -1,5 +1,5 @@
 /** `muster availability`: for how long each service did not serve. */
-import { csvOf, namesIn, percentText, reportOf } from "../../internal/availability/mod.ts";
+import { csvOf, percentText, reportOf } from "../../internal/availability/mod.ts";
 import { printable } from "../../internal/base/mod.ts";
 import { readAvailability } from "../../internal/command-support/availability/mod.ts";
 import {
@@ -93,7 +93,7 @@ function periodOf({ days, month, from, to }: Given<typeof OPTIONS>): Availabilit
 async function show(given: Given<typeof OPTIONS>): Promise<number> {
   if (given.csv && given.json) throw new UsageError("choose either --csv or --json");
   const { report: all, lanes } = await readAvailability(periodOf(given));
-  const known = [...all.services.map(({ name }) => name), ...namesIn(lanes, "service")];
+  const known = all.services.map(({ name }) => name);
   const stray = given._.find((name) => !known.includes(name));
   if (stray !== undefined)
     throw new UsageError(`there is no service '${stray}'; 'muster status' lists them`);

@@ -11,6 +11,7 @@ export {
   laneKey,
   merge,
   namesIn,
+  rounded,
   type Span,
 } from "./spans.ts";
 export {

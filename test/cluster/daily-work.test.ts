@@ -235,8 +235,8 @@ test("an undo takes the fencing away only if that is said", () => {
 });
 
 test("a command names its change for an undo, and a standby until the reboot can be ended", () => {
-  const { change } = JSON.parse(run("muster standby node2 --json").output);
-  expect(JSON.parse(run("muster standby node2 --json").output).change).toBeUndefined();
+  const { change } = JSON.parse(run("muster standby node2 --json 2>/dev/null").output);
+  expect(JSON.parse(run("muster standby node2 --json 2>/dev/null").output).change).toBeUndefined();
   expect(run(`muster undo ${change} --yes`).output).toContain("put node2 in");
   run("crm_standby -N node2 -l reboot -v on; sleep 2");
   expect(outcome("unstandby node2")).toBe("0 node2 is online.");

@@ -149,7 +149,7 @@ async function figures(): Promise<string> {
   const silent = (): Availability["unanswered"] =>
     NODES.flatMap((node) => reportOn(node).unanswered);
   console.error(silent());
-  await until("all nodes answer", () => silent().length === 0, 60, 3_000);
+  await until("all nodes answer", () => silent().length === 0, 180, 3_000);
   const reports = NODES.map((node) => reportOn(node).services);
   console.error(must("node1", `${command}; muster incident timeline --brief`));
   const folder = process.env["PICTURES"];

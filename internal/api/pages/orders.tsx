@@ -39,8 +39,12 @@ function requireRight(request: WebRequest, { verb }: Pick<Wish, "verb">): void {
   if (!request.may(ORDERS[verb].right ?? "write")) throw notGranted();
 }
 
-function previewOf(request: WebRequest, wish: Wish): Promise<OrderResult> {
-  return run(request, [...wordsOf(wish), "--dry-run"]);
+/** What is refused can only be done with `--force`, and that can change the plan. */
+async function previewOf(request: WebRequest, wish: Wish): Promise<OrderResult> {
+  const words = [...wordsOf(wish), "--dry-run"];
+  const plain = await run(request, words);
+  if (!plain.gate?.refusals.length) return plain;
+  return { ...(await run(request, [...words, "--force"])), gate: plain.gate };
 }
 
 /** What the administrator agrees to. The values of an objection, such as a replica's lag, can differ from run to run. */

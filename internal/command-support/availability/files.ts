@@ -3,6 +3,7 @@ import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import {
   byMonth,
+  clip,
   type Lanes,
   MONTHS_KEPT,
   MonthName,
@@ -11,6 +12,7 @@ import {
   parseLanes,
   periodOfMonth,
   printLanes,
+  rounded,
 } from "../../availability/mod.ts";
 import { inClusterFolder, readRegular, writeAtomic } from "../../host/files/mod.ts";
 import { giveToCluster, Paths, underRoot } from "../../host/os/mod.ts";
@@ -65,13 +67,21 @@ export function lanesIn(texts: Iterable<string>): Lanes {
   return merge([...texts].flatMap((text) => parseLanes(text) ?? []));
 }
 
-export function addToMonths(lanes: Lanes): void {
-  for (const [name, part] of byMonth(lanes)) {
+/**
+ * A clock that was ahead must cost no record. So what lies ahead in the present month is dropped, later months do not
+ * count among those that are kept, and only one month goes at a time.
+ */
+export function addToMonths(lanes: Lanes, nowMs: number): void {
+  const past = { fromMs: 0, toMs: rounded(nowMs) };
+  for (const [name, part] of byMonth(clip(lanes, past))) {
     const old = read(name) ?? "";
-    const text = printLanes(merge([lanesIn([old]), part]));
+    const text = printLanes(merge([clip(lanesIn([old]), past), part]));
     if (text !== old) write(name, text);
   }
-  for (const name of monthNames().slice(0, -MONTHS_KEPT)) rmSync(join(folder(), `${name}.json`));
+  const [oldest] = monthNames()
+    .filter((name) => periodOfMonth(name).fromMs <= nowMs)
+    .slice(0, -MONTHS_KEPT);
+  if (oldest !== undefined) rmSync(join(folder(), `${oldest}.json`));
 }
 
 export function readPosition(): Position | null {

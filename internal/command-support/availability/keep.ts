@@ -14,8 +14,9 @@ export async function keepRecord(): Promise<boolean> {
   const witness = { ...(await thoroughWitness()), present };
   const { lanes, position } = observe(witness, readPosition(), witness.facts.nowMs - DOUBT_MS);
   // In this order, a crash in between only makes the next run add the same again.
-  addToMonths(lanes);
+  addToMonths(lanes, Date.now());
   writePosition(position);
-  addToMonths((await askOthers({ fromMs: 0, toMs: 1e14 }, false, PEER_MS)).lanes);
+  const others = await askOthers({ fromMs: 0, toMs: Date.now() }, false, PEER_MS);
+  addToMonths(others.lanes, Date.now());
   return true;
 }

@@ -1,5 +1,5 @@
 /** The record of all nodes together. Every node gets the same, as long as the same nodes answer. */
-import { clip, type Lanes, merge, printLanes, reportOf } from "../../availability/mod.ts";
+import { clip, type Lanes, merge, namesIn, printLanes, reportOf } from "../../availability/mod.ts";
 import { servicesOf } from "../../cib/mod.ts";
 import {
   type Availability,
@@ -13,9 +13,10 @@ import { lanesIn, readMonths } from "./files.ts";
 import { latestLanes, thoroughWitness } from "./own.ts";
 
 const USUAL_MS = 30 * 86_400_000;
-const PEER_MS = 10_000;
+/** After many faults, a node needs a second of processor time, which a busy one gets slowly. */
+const PEER_MS = 30_000;
 
-/** The report is about the services that are configured now; the lanes also have deleted ones. */
+/** The report has the services that are configured now, and then those that were deleted during or after the period. */
 export async function readAvailability(
   request: AvailabilityRequest,
 ): Promise<{ report: Availability; lanes: Lanes }> {
@@ -36,7 +37,8 @@ export async function readAvailability(
   const own = [latestLanes(witness), lanesIn(readMonths(period).values())];
   const lanes = clip(merge([...own, others.lanes]), period);
   const cib = parseXml(witness.records.cib ?? "");
-  const names = cib.ok ? servicesOf(cib.value).map(({ name }) => name) : [];
+  const present = cib.ok ? servicesOf(cib.value).map(({ name }) => name) : [];
+  const names = [...new Set([...present, ...namesIn(lanes, "service").sort()])];
   return { report: { ...reportOf(lanes, names, period), unanswered: others.unanswered }, lanes };
 }
 

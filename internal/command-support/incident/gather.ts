@@ -15,7 +15,7 @@ import { partFrom } from "./save.ts";
 const PEER_MS = 60_000;
 const ENGINE_MS = 10_000;
 /** Somebody waits for a report. */
-const REPORT_MS = 15_000;
+const REPORT_MS = 30_000;
 const ABSENT_MS = 2_500;
 /** Each input costs a run of the scheduler. Earlier outages are told from the events, as on a node that was not the DC. */
 const REPLAYED = { bytes: 1024 * 1024, least: 15, most: 60 };

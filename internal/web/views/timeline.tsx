@@ -99,7 +99,7 @@ const Availability: FC<Props & { history: History; lanes: Lanes }> = (props) => 
       `?${new URLSearchParams({ ...kept, find, page: String(shown.page), lane: key, at: String(atMs) })}#story`,
   });
   const services = shown.items.map(({ name, available }) => ({
-    ...row(laneKey("service", name), <ServiceLink name={name} />),
+    ...row(laneKey("service", name), states.has(name) ? <ServiceLink name={name} /> : name),
     figure: shareText(available),
   }));
   const nodes = overview.nodes

@@ -411,6 +411,7 @@ test("a button shows the gate's objection, and overrides it only on request", as
   const { html } = await visit("/ui/order", wish);
   expect(html).toMatch(/shop will move to node2.*This can do harm.*name="force"/s);
   expect(html).not.toContain("<script>x()");
+  expect(orders.at(-1)).toBe("muster move shop node2 --dry-run --force --json");
   const plan = /name="plan" value="(\w+)"/.exec(html)![1]!;
   for (const fields of [
     { key: "1" },
