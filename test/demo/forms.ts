@@ -281,8 +281,8 @@ async function addService(user: Administrator, cluster: Cluster): Promise<void> 
   await user.sees("agent: systemd:wiki");
   assert.ok(!cluster.configuration("node1").includes("wiki"));
   await user.agree(`muster example service unit=wiki address=${ip} data=none`);
-  await user.go("Overview");
-  await user.page.locator("[data-service=wiki] .chip.ok").waitFor();
+  await user.page.goto("/ui/services/wiki");
+  await user.page.locator(".ok[data-moves=wiki-address]").waitFor();
   assert.equal(systemd.state, "active");
   assert.ok(cluster.exec("node1", "ip", "address").output.includes(`${ip}/24`));
 }

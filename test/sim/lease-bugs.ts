@@ -76,8 +76,8 @@ export const LEASE_BUGS: readonly Bug[] = [
   },
   {
     name: "old-fencing-outlives-quorum",
-    file: "node/watchdog/lease.ts",
-    from: "this.quorumLoss.tick();",
+    file: "node/watchdog/living-on.ts",
+    from: "this.#forgetAbsentNodes();",
     to: "",
     test: [LEASE, "when quorum returns, a peer"],
   },

@@ -126,8 +126,8 @@ export const WORK_BUGS: readonly Bug[] = [
   {
     name: "dead-drill-turns-move-back",
     file: "node/job-expiry.ts",
-    from: 'leadership.state !== "S_IDLE"',
-    to: "false",
+    from: 'leadership.state === "S_IDLE"',
+    to: "true",
     test: ["simulated/operations/planned-work", "is killed"],
   },
   {
