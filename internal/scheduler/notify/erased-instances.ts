@@ -33,9 +33,7 @@ function addUnannounced(ws: WorkingSet, clone: Resource, notice: Notice): void {
   const { task, lists, pre, preDone, post, postDone } = notice;
   if (task !== "stop" && task !== "demote") return;
   const before = lists[task === "stop" ? "active" : "promoted"] ?? [];
-  const ended = marked(ws, clone, NOTICE_MARKS[task], lists[task]).filter(
-    (entry) => !before.some((each) => isAlike(each, entry)),
-  );
+  const ended = marked(ws, clone, NOTICE_MARKS[task], lists[task], before);
   if (ended.length === 0) return;
   // A node whose engine has restarted may still run them. A probe that finds one ends the transition.
   for (const { node } of ended)
@@ -49,21 +47,19 @@ function addUnannounced(ws: WorkingSet, clone: Resource, notice: Notice): void {
   lists[task] = [...(lists[task] ?? []), ...ended];
 }
 
-function isAlike(one: NotifyEntry, other: NotifyEntry): boolean {
-  return one.node === other.node && one.resource.probedId === other.resource.probedId;
-}
-
-/** An instance of the clone for each id that the nodes have under this mark, apart from those `listed` already. */
+/** An instance of the clone for each id that the nodes have under this mark, apart from those `listed` already and those that are `lasting`. */
 function marked(
   ws: WorkingSet,
   clone: Resource,
   mark: string,
   listed: readonly NotifyEntry[] = [],
+  lasting: readonly NotifyEntry[] = [],
 ): NotifyEntry[] {
   const entries: NotifyEntry[] = [];
   for (const state of statesOf(ws.cib))
     for (const id of state.get(mark)?.split(" ") ?? []) {
       const node = ws.findNode(state.get("uname") ?? "");
+      if (lasting.some((each) => each.node === node && each.resource.probedId === id)) continue;
       const taken = new Set([...listed, ...entries].map(({ resource }) => resource));
       const free = primitivesOf(clone).filter((each) => each.probedId === id && !taken.has(each));
       // The instances of an anonymous clone are alike, and one of those that do not run has taken its place.
