@@ -4,6 +4,12 @@ import type { AgentId, ExecutorOptions, OperationRequest } from "./types.ts";
 /** The version of the OCF standard that agents are told; pcs and agents look at it. */
 const OCF_VERSION = { OCF_RA_VERSION_MAJOR: "1", OCF_RA_VERSION_MINOR: "1" };
 
+/**
+ * Marks the start of an address for which nobody has answered just now. The kernel's own search for a duplicate of an IPv6 address
+ * would cost 2 s, and fail the start if a paused node resumed meanwhile. As a parameter, `nodad` would change the digests.
+ */
+export const FOUND_VACANT = "CRM_meta_found_vacant";
+
 /** Environment of an agent for one operation, without PATH and the host's own variables. */
 export function agentEnvironment(
   request: Pick<OperationRequest, "resource" | "agent" | "parameters">,
@@ -13,6 +19,7 @@ export function agentEnvironment(
   if (request.agent.class !== "ocf") return env;
   return {
     ...env,
+    ...(FOUND_VACANT in request.parameters && { OCF_RESKEY_nodad: "true" }),
     ...parameterVariables(request.parameters),
     ...quickStop(request.parameters),
     ...OCF_VERSION,

@@ -9,6 +9,7 @@ export {
   agentName,
   EXIT_REASON_PREFIX,
   exitReasonOf,
+  FOUND_VACANT,
   nativeAction,
   parameterVariables,
 } from "./environment.ts";

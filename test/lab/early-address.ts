@@ -36,7 +36,7 @@ const FAR = `halab-${process.env["LAB_ID"]}-far`;
 const EARLY_S = 8.5;
 /** With a watchdog that is not proven. */
 const FENCING_S = 31;
-/** The kernel's search for a duplicate of a new IPv6 address. */
+/** The kernel's search for a duplicate of an IPv6 address that starts without questions. */
 const IPV6_S = 2.2;
 const EARLIER_DEB = process.env["EARLIER_DEB"];
 
@@ -123,6 +123,9 @@ async function trial(
   await recover(nodes);
   await served();
   const down = [far, near].map((client) => client.secondsDown(sinceS));
+  const searchS = neighbour.packets("question", sinceS).some(({ address }) => address === VIP6)
+    ? 0
+    : IPV6_S;
   const twice = neighbour.twice(sinceS);
   const twiceS = twice.length === 0 ? 0 : twice.at(-1)!.atS - twice[0]!.atS + 0.05;
   const reset = resets().slice(before);
@@ -130,7 +133,7 @@ async function trial(
   const seen = `${title}, ${victim}: no answer for ${down.map((s) => s.toFixed(2)).join(" and ")} s, on two nodes for ${twiceS.toFixed(2)} s, ${questions} questions, reset: ${reset.join() || "none"}`;
   console.log(`        ${seen}`);
   ensure(Math.min(...down) >= leastS, seen);
-  ensureQuick(down[0]! <= mostS && down[1]! <= mostS + (addresses.includes(VIP6) ? IPV6_S : 0));
+  ensureQuick(down[0]! <= mostS && down[1]! <= mostS + (addresses.includes(VIP6) ? searchS : 0));
   ensure(mayBeTwice === true || twiceS === 0, seen);
   ensure(
     reset.every((node) => node === victim),

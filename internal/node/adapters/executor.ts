@@ -16,6 +16,7 @@ import {
   Executor,
   type ExecutorEffect,
   type ExecutorEvent,
+  FOUND_VACANT,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -188,8 +189,10 @@ export class ExecutorAdapter {
       );
       effects.send({ kind: "acknowledge", transitionKey, ok: false });
     } else if (target === null || target === options.nodeName) {
-      const carryOut = (): void =>
-        this.apply(this.local.execute(xml, transitionKey, this.#parts.nowMs));
+      const carryOut = (isVacant = false): void => {
+        const order = isVacant && parsed.ok ? markedVacant(parsed.value) : xml;
+        this.apply(this.local.execute(order, transitionKey, this.#parts.nowMs));
+      };
       const start = parsed.ok && addressStartIn(parsed.value);
       if (!start || !this.#parts.takeovers.holds(start, transitionKey, carryOut)) carryOut();
     } else if (!remotes.execute(target, xml, transitionKey, notifies)) {
@@ -248,6 +251,11 @@ export class ExecutorAdapter {
     for (const event of outcome.executor) effects.toExecutor(event);
     if (acknowledge !== null) effects.send({ kind: "acknowledge", ...acknowledge });
   }
+}
+
+function markedVacant(start: Element): string {
+  start.first("attributes")?.set(FOUND_VACANT, "true");
+  return printXml(start);
 }
 
 function addressStartIn(element: Element): { resource: string; timeoutMs: number } | null {

@@ -22,7 +22,7 @@ const REMINDER_MS = 2_000;
 interface Held {
   address: FollowedAddress;
   transitionKey: string;
-  carryOut(): void;
+  carryOut(isVacant: boolean): void;
   members: string;
   sinceMs: number;
   timeoutMs: number;
@@ -47,7 +47,7 @@ export class Takeovers {
   holds(
     { resource, timeoutMs }: { resource: string; timeoutMs: number },
     transitionKey: string,
-    carryOut: () => void,
+    carryOut: Held["carryOut"],
   ): boolean {
     const address = this.#addressOf(resource);
     if (address === null) return false;
@@ -115,7 +115,7 @@ export class Takeovers {
     const wait = { resource, node: options.nodeName, outcome, waitedMs };
     effects.record({ kind: "address-awaited", ...wait, ...(obstacle && { obstacle }) });
     if (outcome === "declined") effects.send({ kind: "acknowledge", transitionKey, ok: false });
-    else held.carryOut();
+    else held.carryOut(outcome === "silent");
     if (outcome !== "declined") this.#take(resource);
     return false;
   }

@@ -87,6 +87,18 @@ test.each(["proxy-arp", "unplug node1 node3"])(
   },
 );
 
+test("step 3: only a start that has asked leaves out the kernel's search for a duplicate", () => {
+  const { cluster, awayS } = siteOf();
+  const starts: string[] = [];
+  cluster.world.listeners.push(({ node, resource, action, rc, parameter }) => {
+    if (rc === null && resource === "front1" && action === "start")
+      starts.push(`${node} ${parameter("nodad")}`);
+  });
+  awayS("power-off node2");
+  awayS("standby node1 on");
+  expect(starts).toEqual(["node1 true", "node3 undefined"]);
+});
+
 test("step 4: a node that loses its quorum while it waits starts nothing, and is not reset", () => {
   const { site, cluster, operations } = siteOf();
   site.strike("proxy-arp", 20_000);
