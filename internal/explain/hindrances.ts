@@ -211,6 +211,7 @@ export function* unfenced(working: WorkingSet, resource: Resource): Iterable<Cau
     if (!waits) continue;
     const cause = awaitedFencing(working, node);
     const isEarly = earlyAddressOf(resource.xml) !== null;
+    if (isEarly && resource.activeOn.some(({ unclean }) => !unclean)) continue;
     yield isEarly ? { ...cause, why: say("explain.awaits-silence", { node: node.name }) } : cause;
   }
 }

@@ -1,5 +1,7 @@
 /** "Why an address may move before the fencing" in internal/README.md, and what that must not disturb. */
 import { expect, setDefaultTimeout, test } from "bun:test";
+import { explainResource } from "../../../internal/explain/mod.ts";
+import { schedule } from "../../../internal/scheduler/mod.ts";
 import { answersFor } from "../../simulator/address-watch.ts";
 import { earlyAddress } from "../../simulator/configuration.ts";
 import { WatchdogSite } from "./watchdog-site.ts";
@@ -97,6 +99,17 @@ test("step 3: only a start that has asked leaves out the kernel's search for a d
   awayS("power-off node2");
   awayS("standby node1 on");
   expect(starts).toEqual(["node1 true", "node3 undefined"]);
+});
+
+test.each([true, false])("explain says that it waits only if it still does: %p", (waits) => {
+  const { site, cluster } = siteOf();
+  if (waits) site.strike("proxy-arp");
+  site.strike("power-off node2");
+  cluster.run(12_000);
+  const { node, clockMs: nowMs } = cluster.machine("node1");
+  const { working } = schedule(node!.cib, { nowMs, explain: true });
+  const { remarks } = explainResource(working, "front1", null)[0]!;
+  expect(remarks.join().includes("has to wait")).toBe(waits);
 });
 
 test("step 4: a node that loses its quorum while it waits starts nothing, and is not reset", () => {
