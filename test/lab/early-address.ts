@@ -377,7 +377,9 @@ const OF_THEIR_OWN: Record<string, () => Promise<void>> = {
       "pair",
       Array.from({ length: 10 }, (_, at) => `${NET}.0.10${at}`),
     );
-    must("node1", "pcs property set node-action-limit=1");
+    must("node1", "pcs property set load-threshold=1%");
+    const throttled = "grep -q 'above load-threshold' /var/log/pacemaker/pacemaker.log";
+    await until("node2 is throttled", () => on("node2", throttled).ok, 60, 2_000);
     await trial("one job slot", "node1", { outageS: [1, 10] }, async ({ neighbour, sinceS }) => {
       powerOff("node1");
       await Bun.sleep(15_000);
