@@ -26,12 +26,18 @@ const Agreed = GivenWish.extend({ plan: Id, key: Id, force: z.literal("yes").opt
 /** A command that ends within this time is shown with its outcome at once. */
 const PATIENCE_MS = 500;
 
+const NO_RESULT = "The command has ended without a result. The overview shows what is true now.";
+
 async function run(request: WebRequest, words: string[]): Promise<OrderResult> {
   const { code, stdout, stderr } = await request.run([...words, "--json"]);
   const result = parseJson(stdout) as OrderResult | undefined;
-  if (result?.steps === undefined)
-    throw new Error(`'${words.join(" ")}' ended with ${code}: ${stderr}`);
-  return result;
+  if (result?.steps !== undefined) return result;
+  request.log.write("error", `'${words.join(" ")}' has ended with ${code}: ${stderr}`);
+  return failure(1, NO_RESULT);
+}
+
+function failure(exitCode: number, error: string): OrderResult {
+  return { ok: false, exitCode, error, steps: [], messages: [] };
 }
 
 function requireRight(request: WebRequest, { verb }: Pick<Wish, "verb">): void {
@@ -71,7 +77,7 @@ async function carryOut(request: WebRequest, agreed: z.infer<typeof Agreed>): Pr
   if (agreementOf(await previewOf(request, agreed)) !== agreed.plan) {
     const error =
       "The cluster has changed since the preview. Press the button again for a new one.";
-    return { ok: false, exitCode: 2, error, steps: [], messages: [] };
+    return failure(2, error);
   }
   const words = [...wordsOf(agreed), agreed.force ? "--force" : []].flat();
   request.log.write("info", `${request.who.user} runs ${words.join(" ")}`);
@@ -91,11 +97,7 @@ export const orderRoutes: Record<string, PageRoute> = {
   // A restart takes minutes, so the command goes on while the browser follows it. A second press starts nothing.
   "/ui/order/do": pageRoute("POST", "write", Agreed, (request, agreed) => {
     requireRight(request, agreed);
-    const failed = ({ message }: Error): OrderResult => {
-      request.log.write("error", message);
-      const error = "The command has ended without a result. The overview shows what is true now.";
-      return { ok: false, exitCode: 1, error, steps: [], messages: [] };
-    };
+    const failed = ({ message }: Error): OrderResult => failure(1, message);
     void request.orders.take(keyOf(request, agreed), () => carryOut(request, agreed).catch(failed));
     return new Response(null, { status: 303, headers: { location: addressOf(agreed) } });
   }),
