@@ -144,6 +144,8 @@ export async function majorUpgrade(): Promise<string> {
       ln -s /lab/18/bin /usr/lib/postgresql/18; ln -s /lab/18/share /usr/share/postgresql/18`,
     );
   const [primary, ...standbys] = roles();
+  // 17.12 gives each column an option that pg_upgrade of 18.6, an earlier release, cannot restore.
+  sql(primary, "update pg_attribute set attoptions = null where attoptions is not null");
   const fromS = Date.now() / 1000;
   for (const command of commandsOf("Upgrade to a new major version")) {
     // These programs do not come from a package.
