@@ -108,7 +108,7 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
   };
   const copier = nodes.copier(found, print);
   const agree = (): boolean => {
-    const asks = !given.yes && targets.length > 0;
+    const asks = !given.yes && (targets.length > 0 || wish.then === "restart");
     const then = wish.then === null ? "" : `, and ${wish.then} ${service.name}`;
     const refusal = asks ? confirm(`Copy the files${then}? [y/N] `) : null;
     if (refusal !== null) throw new NotStarted(`not started: ${refusal}`);
