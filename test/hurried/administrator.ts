@@ -9,7 +9,7 @@ import { commands, ownCommands } from "../../cmd/commands.ts";
 import { argumentsOf } from "../../internal/command-support/program/declaration.ts";
 import { SeededRandom } from "../simulator/random.ts";
 import { disagreements, type Typed } from "./judge.ts";
-import { AGENT_TYPES, CONFIGURATION, NODES, SERVICES, World } from "./world.ts";
+import { AGENT_TYPES, CONFIGURATION, NODES, SERVICES, settingsOf, World } from "./world.ts";
 
 /** Three nodes with fencing, and with the settings of `muster init`. */
 export interface Ground {
@@ -127,6 +127,7 @@ class Administrator {
       folder.there,
     );
     for (const type of AGENT_TYPES) install(`/usr/lib/ocf/resource.d/hurried/${type}`, agent);
+    for (const service of Object.keys(SERVICES)) install(settingsOf(service), "first");
     await Bun.write(join(folder.here, "services.yaml"), CONFIGURATION);
     await this.#must(`muster apply --yes --force --wait=300 ${folder.there}/services.yaml`);
     for (const [verb, { forms }] of await ownCommands()) {
@@ -182,7 +183,7 @@ class Administrator {
       ),
     );
     await this.#must(`for id in $(cibadmin -Q -o constraints | grep -o 'rsc_location [^>]*id="cli-[^"]*' | sed 's/.*id="//'); do pcs constraint delete $id; done
-      pcs resource cleanup; pcs resource delete news; crm_resource --wait; pcs resource create news ocf:hurried:program --wait=120`);
+      pcs resource cleanup; pcs resource delete news; crm_resource --wait; pcs resource create news ocf:hurried:program meta settings-files=${settingsOf("news")} --wait=120`);
     this.#stopped.clear();
     const isWhole = () => this.#down().length === 0 && world.nodesOf("db").length === 3;
     if (!(await this.#until(isWhole)))
@@ -225,6 +226,11 @@ class Administrator {
     const node = this.#random.pick(this.#nodes);
     const pidFile = `${this.#ground.folder.there}/pid-${turn}`;
     const [steps, delayMs] = [this.#random.between(1, 3), this.#random.between(0, 500)];
+    if (verb === "sync")
+      await this.#ground.run(
+        node,
+        `echo ${this.#tally.typed} >$MUSTER_ROOT${settingsOf(args[0]!)}`,
+      );
     const begun = this.#world.happenings.length;
     this.#tally.typed += 1;
     if (verb === "stop") this.#stopped.add(args[0]!);
@@ -283,6 +289,7 @@ class Administrator {
         happened,
         copies,
         wasWell: this.#isWell,
+        isNodeOff: this.#nodes !== NODES,
         excused: await this.#excused(condition),
       };
       faults.push(...disagreements(first!, seen, world));

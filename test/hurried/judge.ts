@@ -17,6 +17,7 @@ export interface Seen {
   copies: number;
   /** Nothing is off, broken, stopped, in standby or in maintenance. */
   wasWell: boolean;
+  isNodeOff: boolean;
   /** The services that may be down, because somebody has stopped them or has taken their nodes away. */
   excused: string[];
 }
@@ -61,7 +62,8 @@ export function* disagreements(
   const hasFailure = happened.some(({ what }) => what === "failed");
   if (code !== 0) {
     if (!TELLS_OF_FAILURE.test(last)) yield "it has failed, but its last sentence does not say so";
-    if (!hasFailure && down.length === 0 && !/maintenance/.test(verb))
+    const hasMissedNode = verb === "sync" && seen.isNodeOff;
+    if (!hasFailure && down.length === 0 && !/maintenance/.test(verb) && !hasMissedNode)
       yield "it has failed, although nothing went wrong";
     return;
   }
@@ -76,9 +78,10 @@ export function* disagreements(
   if (verb === "move" && node !== undefined && world.server(name) !== node)
     yield `${name} is not on ${node}`;
   const turns = node === undefined ? world.nodesOf(name) : [node];
-  const done = { restart: "started", reload: "reloaded" }[verb];
+  const done = { restart: "started", reload: "reloaded", sync: wasWell && "reloaded" }[verb];
   for (const each of done ? turns : [])
-    if (!did(done!, name).some((one) => one.node === each)) yield `${name} was left out on ${each}`;
+    if (!did(`${done}`, name).some((one) => one.node === each))
+      yield `${name} was left out on ${each}`;
   if (verb === "restart" && seen.copies > 1 && did("gap", "web").length > 0)
     yield "all copies of web were stopped at once";
   if (verb === "restart" && did("promoted", "db").length > 1)

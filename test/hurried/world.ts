@@ -23,23 +23,27 @@ export const SERVICES: Record<string, string[]> = {
 
 const monitor = "operations: [{name: monitor, interval: 5s}]";
 const plain = (type: string) => `{agent: "ocf:hurried:${type}", ${monitor}}`;
+export const settingsOf = (service: string): string => `/etc/hurried/${service}`;
+const program = (name: string, meta = "") =>
+  `{agent: "ocf:hurried:program", meta: {settings-files: ${settingsOf(name)}${meta}}, ${monitor}}`;
 
 export const AGENT_TYPES = ["program", "mysql", "IPaddr2", "Filesystem"];
 
 /** Laid out as `muster example` does it. */
 export const CONFIGURATION = `operation-defaults: {timeout: 120s}
 resources:
-  web-clone: {meta: {interleave: true}, clone: {web: ${plain("program")}}}
+  web-clone: {meta: {interleave: true}, clone: {web: ${program("web")}}}
   web-address: ${plain("IPaddr2")}
   db-clone:
     meta: {promotable: true, notify: true}
     clone:
       db:
         agent: ocf:hurried:mysql
+        meta: {settings-files: ${settingsOf("db")}}
         operations: [{name: monitor, interval: 4s, role: Promoted}, {name: monitor, interval: 3s, role: Unpromoted}]
   db-address: ${plain("IPaddr2")}
-  shop-group: {group: {shop-data: ${plain("Filesystem")}, shop: ${plain("program")}, shop-address: ${plain("IPaddr2")}}}
-  vm: {agent: "ocf:hurried:program", meta: {allow-migrate: true}, ${monitor}}
+  shop-group: {group: {shop-data: ${plain("Filesystem")}, shop: ${program("shop")}, shop-address: ${plain("IPaddr2")}}}
+  vm: ${program("vm", ", allow-migrate: true")}
 constraints:
   colocation:
     - {resource: web-address, with: web-clone}
