@@ -4,7 +4,7 @@ import { leaseMs } from "../../internal/sbd/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { FENCE_MS, type SimulatedCluster } from "./cluster.ts";
-import { APP } from "./configuration.ts";
+import { APP, NIGHTLY } from "./configuration.ts";
 import type { Machine } from "./machine.ts";
 import { tiedTo } from "./overlap-watch.ts";
 import { SBD_TIMEOUTS } from "./sbd.ts";
@@ -209,9 +209,13 @@ function timeOf(cluster: SimulatedCluster, { clockMs }: Machine): ReturnType<typ
   return localTime(clockMs, timeZone(cluster.zone));
 }
 
-/** A service that runs may wait for its move to a better node until the next decision. */
+/**
+ * A service that runs may wait for its move to a better node until the next decision. So may one that a `date_spec`
+ * allows, which `hour-rule.ts` judges.
+ */
 function isMissing({ world }: SimulatedCluster, what: string): boolean {
   const [task, resource = ""] = what.split(" ");
+  if (resource === NIGHTLY) return false;
   return !world
     .where(resource)
     .some((node) => task === "start" || world.isPromoted(node, resource));
