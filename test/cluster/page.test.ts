@@ -141,7 +141,7 @@ async function order(page: Page, button: string, sentence: string): Promise<void
 test.skipIf(chromiumPath === null)(
   "a week's work needs no shell: add, move, restart, undo, an incident and a service's output",
   () =>
-    withCluster({ net: 159 }, async (cluster) => {
+    withCluster({ net: 144 }, async (cluster) => {
       makeServices(cluster);
       cluster.exec("node1", "pcs", "resource", "defaults", "update", "resource-stickiness=100");
       using opened = new DisposableStack();
