@@ -1,5 +1,6 @@
 /** What each version of the configuration says of services and nodes, by the rules of `muster status`. */
-import { propertiesOf, type Service, servicesOf, upgradeCib } from "../cib/mod.ts";
+import { isTrue } from "../base/mod.ts";
+import { propertiesOf, type Service, servicesOf, upgradeCib, usualParameters } from "../cib/mod.ts";
 import { unpackStatus } from "../scheduler/mod.ts";
 import { factsOf, judgedParts, partsOf, type ResourceState } from "../status/mod.ts";
 import { type Facts, is, type NodeRecords } from "../timeline/mod.ts";
@@ -70,7 +71,17 @@ function setupOf(stored: Element, nowMs: number): Omit<Setup, "fromMs"> {
   const cib = upgraded.ok ? upgraded.value : stored;
   const time = { nowMs, localOffset: 0 };
   const facts = factsOf(unpackStatus(cib, time), "");
-  const members = facts.nodes.filter(({ type }) => type === "member");
+  // A stored version has no status, without which the scheduler does not look at these attributes.
+  const members = (cib.first("configuration")?.first("nodes")?.elements("node") ?? [])
+    .filter((node) => (node.get("type") ?? "member") === "member")
+    .map((node) => {
+      const { standby, maintenance } = usualParameters(node);
+      return {
+        name: node.get("uname") ?? "",
+        standby: isTrue(standby),
+        maintenance: isTrue(maintenance),
+      };
+    });
   const byTop = Map.groupBy(facts.resources, ({ id, parents }) => parents[0] ?? id);
   const services = servicesOf(cib).map((service): [string, ServiceSetup] => {
     const tops = [service.main, ...service.attached.map(({ id }) => id)];

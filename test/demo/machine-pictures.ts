@@ -8,7 +8,7 @@ const page = await browser.newPage({
   baseURL: `https://${address}:2224`,
   ignoreHTTPSErrors: true,
   locale: "en",
-  viewport: { width: 1000, height: 800 },
+  viewport: { width: 1100, height: 800 },
 });
 page.setDefaultTimeout(120_000);
 await page.goto("/");
@@ -17,7 +17,7 @@ await page.getByLabel("Password").fill("lab");
 await page.keyboard.press("Enter");
 await page.locator(".days").first().waitFor();
 const { y, height } = (await page.locator("main li.entry").first().boundingBox())!;
-const clip = { x: 0, y: 0, width: 1000, height: y + height };
+const clip = { x: 0, y: 0, width: 1100, height: y + height };
 await page.screenshot({ path: join(folder, "page.png"), clip, fullPage: true });
 for (const [name, path] of Object.entries({
   overview: "/",

@@ -22,6 +22,7 @@ class Keeper(http.server.BaseHTTPRequestHandler):
         self.end_headers()
 http.server.HTTPServer(("127.0.0.1", 8099), Keeper).serve_forever()
 `;
+const { PICTURES } = process.env;
 const TOLERANCE = { share: 0.1, leastS: 5 };
 
 const nodeOf = (name: string): string =>
@@ -152,12 +153,6 @@ async function figures(): Promise<string> {
   await until("all nodes answer", () => silent().length === 0, 180, 3_000);
   const reports = NODES.map((node) => reportOn(node).services);
   console.error(must("node1", `${command}; muster incident timeline --brief`));
-  const folder = process.env["PICTURES"];
-  if (folder !== undefined) {
-    must("node1", "pcs resource cleanup; crm_resource --wait; muster check || true");
-    const program = join(import.meta.dir, "../demo/machine-pictures.ts");
-    console.error((await labAsync("net", process.execPath, program, `${NET}.0.11`, folder)).out);
-  }
   const lines = SERVICES.map(({ name }, at) => {
     const { plannedMs, unplannedMs, unknownMs } = reports[0]!.find((each) => each.name === name)!;
     const [downS, unknownS, seenS] = [
@@ -222,8 +217,25 @@ async function cable(): Promise<string> {
   return "one message for the fault and one for its end, on an idle node and on the one with the address";
 }
 
+/** For the README: a calm cluster with one past outage. */
+async function pictures(folder: string): Promise<void> {
+  const node = nodeOf("haproxy");
+  lab("kill", node);
+  await Bun.sleep(35_000);
+  await allBack();
+  must(
+    "node1",
+    "for kind in no-alert watchdog-unproven; do muster check --acknowledge $kind; done; muster check || true",
+  );
+  await Bun.sleep(120_000);
+  const program = join(import.meta.dir, "../demo/machine-pictures.ts");
+  const { ok, out } = await labAsync("net", process.execPath, program, `${NET}.0.11`, folder);
+  ensure(ok, out);
+}
+
 await runChecks({ nodes: 3, bare: true, prepare }, [
   { name: "figures", run: figures },
   { name: "cable", run: cable },
+  ...(PICTURES === undefined ? [] : [{ name: "pictures", run: () => pictures(PICTURES) }]),
 ]);
 removeHardware();

@@ -15,7 +15,9 @@ import {
   type Span,
   stripOf,
 } from "../../internal/availability/mod.ts";
+import { setupsOf } from "../../internal/availability/setups.ts";
 import { asMessage } from "../../internal/messages/mod.ts";
+import { timelineFactsOf } from "../../internal/timeline/mod.ts";
 
 const BEGIN_MS = Date.UTC(2027, 0, 1);
 const DAY_S = 86_400;
@@ -113,4 +115,15 @@ test("a user's text stays text in a spreadsheet", () => {
   expect(csvOf({ ...reportOf(lanes, ["shop"], period), unanswered: [] }).split("\r\n")[1]).toBe(
     `"shop",2027-01-01T00:00:00Z,2027-01-01T00:01:40Z,99.000,99,0,1,0,0,1,1,2027-01-01T00:01:39Z,"'=cmd|""/c calc"";'@SUM(A1) more"`,
   );
+});
+
+test("a stored configuration tells of a node's standby and maintenance", () => {
+  const pairs =
+    '<nvpair id="s" name="standby" value="on"/><nvpair id="m" name="maintenance" value="on"/>';
+  const nodes = `<node id="1" uname="a"><instance_attributes id="i">${pairs}</instance_attributes></node><node id="2" uname="b"/>`;
+  const cib = `<cib epoch="3" validate-with="pacemaker-4.0"><configuration><crm_config/><nodes>${nodes}</nodes><resources/><constraints/></configuration><status/></cib>`;
+  expect([...setupsOf({ cib, history: [] }, timelineFactsOf([], 0), 0)[0]!.nodes]).toEqual([
+    ["a", { standby: true, maintenance: true }],
+    ["b", { standby: false, maintenance: false }],
+  ]);
 });
