@@ -248,7 +248,7 @@ test("the status shows one service, and the metrics have all", () => {
     true,
     expect.stringMatching(/\nweb +node\d.*\napp +.*started/s),
   ]);
-  expect(stdout).not.toContain("db");
+  expect(stdout).not.toMatch(/\bdb\b/);
   expect(run("muster status wbe")).toMatchObject({
     code: 3,
     output: expect.stringContaining("did you mean 'web'"),
