@@ -6,6 +6,7 @@ import {
   failuresOf,
   failuresSince,
   failureText,
+  historyOf,
   type Operation,
   partsOf,
   resourcesDown,
@@ -263,7 +264,9 @@ class Run {
     };
     const { touched, prediction } = this.#preview;
     const { failures, caused, fenced } = this.#ending;
-    const fresh = failuresSince([...this.#before.facts.failures, ...failures], now.facts.failures);
+    // The status leaves out some failures of a resource in maintenance, but its history has them.
+    const known = [...this.#before.facts.failures, ...historyOf(this.#before.cib), ...failures];
+    const fresh = failuresSince(known, now.facts.failures);
     failures.push(...fresh);
     caused.push(...fresh.filter((each) => this.#hasCaused(each)));
     fenced.push(

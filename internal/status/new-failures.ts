@@ -5,8 +5,8 @@ export function failuresSince(
   before: readonly Operation[],
   now: readonly Operation[],
 ): Operation[] {
-  const keyOf = ({ resource, node, action, at }: Operation): string =>
-    `${resource} ${node} ${action} ${at}`;
+  const keyOf = ({ resource, node, action, at, result }: Operation): string =>
+    `${resource} ${node} ${action} ${at} ${result}`;
   const known = new Set(before.map(keyOf));
   return now.filter((each) => !known.has(keyOf(each)));
 }

@@ -307,6 +307,17 @@ test("a maintenance covers all parts, and one command ends it", async () => {
   expect(paper.xml.replace(/<meta_attributes id="[^"]*"\/>/g, "")).toBe(before);
 });
 
+test("a failure that a maintenance has hidden is not new when the maintenance ends", async () => {
+  const paper = new Paper((copy) =>
+    copy.failResource(copy.settle().resources.find(({ id }) => id === "front")!),
+  );
+  await paper.type("stop front");
+  expect(paper.now().facts.failures).toHaveLength(1);
+  await paper.type("maintenance front");
+  expect(paper.now().facts.failures).toEqual([]);
+  expect(await paper.type("unmaintenance front")).toStartWith("0 front is stopped");
+});
+
 test("another daily command is in the way only if it works on the same resources", async () => {
   const paper = new Paper(({ cib }) => {
     const job = new Element("muster_job", {
