@@ -51,6 +51,7 @@ export function figuresOf(name: string, lane: Lane): Figures {
   const timeIn = (state: State): number =>
     spans.reduce((sum, span) => sum + (span.state === state ? lengthOf(span) : 0), 0);
   const recordedMs = spans.reduce((sum, span) => sum + lengthOf(span), 0);
+  const longestFirst = (a: Outage, b: Outage): number => lengthOf(b) - lengthOf(a);
   const unplanned = outages.filter(({ planned }) => !planned).length;
   return {
     name,
@@ -62,9 +63,14 @@ export function figuresOf(name: string, lane: Lane): Figures {
     unknownMs: timeIn("unknown"),
     plannedOutages: outages.length - unplanned,
     unplannedOutages: unplanned,
-    longest: outages
-      .sort((a, b) => lengthOf(b) - lengthOf(a))
-      .slice(0, MOST_LONGEST)
+    longest: [false, true]
+      .flatMap((isPlanned) =>
+        outages
+          .filter(({ planned }) => planned === isPlanned)
+          .sort(longestFirst)
+          .slice(0, MOST_LONGEST),
+      )
+      .sort(longestFirst)
       .map(({ fromMs, toMs, planned, cause, message }) => ({
         fromMs,
         toMs,

@@ -48,7 +48,11 @@ export const Availability = z
         unknownMs: Length.describe("No node with quorum saw it, or it was in maintenance"),
         plannedOutages: z.number(),
         unplannedOutages: z.number(),
-        longest: z.array(Outage).describe("The five longest outages"),
+        longest: z
+          .array(Outage)
+          .describe(
+            "The five longest planned and the five longest unplanned outages, longest first",
+          ),
       }),
     ),
     unanswered: z

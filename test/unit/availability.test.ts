@@ -53,6 +53,15 @@ test("time that nobody has observed is not available, and planned time is apart"
   expect([figuresOf("shop", []).available, percentText(1 - 1e-9)]).toEqual([null, "99.999"]);
 });
 
+test("long planned stops do not hide a short crash", () => {
+  const stops = Array.from({ length: 6 }, () => [
+    ["planned", 60],
+    ["serving", 60],
+  ]).flat();
+  const { longest } = figuresOf("shop", lane(...(stops as never[]), ["unplanned", 2]));
+  expect(longest.map(({ planned }) => planned)).toEqual([true, true, true, true, true, false]);
+});
+
 test("what one node has seen fills in what another has missed", () => {
   const [out, seeing] = [
     lane(["serving", 5], ["unknown", 20]),
