@@ -1,6 +1,6 @@
 /** `muster sync` on a running cluster, judged by the settings that each copy of a service has really loaded. */
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from "bun:test";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { Cluster } from "../harness/cluster.ts";
@@ -51,6 +51,8 @@ beforeAll(async () => {
   cluster.up(3);
   await cluster.untilOnline(3, 120_000);
   for (const node of NODES) {
+    // As on a real machine. Only what every user can read is shown in a preview.
+    chmodSync(join(cluster.root(node), "etc"), 0o755);
     write(
       node,
       "/usr/lib/ocf/resource.d/test/reloading",
