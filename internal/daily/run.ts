@@ -52,6 +52,8 @@ class Run {
   readonly #before: Snapshot;
   readonly #preview: Preview;
   readonly #endMs: number;
+  /** The results from before the order. The status leaves out some failures of a resource in maintenance, but its history has them. */
+  readonly #known: readonly Operation[];
   /** A fencing erases its node's failures, so they are collected on the way. */
   readonly #ending: Ending = {
     failures: [],
@@ -68,6 +70,7 @@ class Run {
     this.#before = before;
     this.#preview = preview;
     this.#last = before;
+    this.#known = [...before.facts.failures, ...historyOf(before.cib)];
     this.#endMs = site.elapsedMs() + 1000 * waitS;
   }
 
@@ -264,9 +267,7 @@ class Run {
     };
     const { touched, prediction } = this.#preview;
     const { failures, caused, fenced } = this.#ending;
-    // The status leaves out some failures of a resource in maintenance, but its history has them.
-    const known = [...this.#before.facts.failures, ...historyOf(this.#before.cib), ...failures];
-    const fresh = failuresSince(known, now.facts.failures);
+    const fresh = failuresSince([...this.#known, ...failures], now.facts.failures);
     failures.push(...fresh);
     caused.push(...fresh.filter((each) => this.#hasCaused(each)));
     fenced.push(
