@@ -197,6 +197,25 @@ export const Search: FC<{ find: string; label?: Phrase; kept?: Record<string, st
   </form>
 );
 
+/** The last row of a preview's form. What is not possible can only be cancelled. */
+export const Confirmation: FC<{
+  fields: Record<string, string>;
+  isDangerous?: boolean;
+  isPossible?: boolean;
+}> = ({ fields, isDangerous, isPossible = true }) => (
+  <p class="row">
+    <Hidden fields={fields} />
+    {isPossible && (
+      <button class={isDangerous ? "primary critical" : "primary"} type="submit">
+        {t("Do it")}
+      </button>
+    )}
+    <a class="button" href="/">
+      {t("Cancel")}
+    </a>
+  </p>
+);
+
 export const Hidden: FC<{ fields: Record<string, string> }> = ({ fields }) => (
   <>
     {Object.entries(fields).map(([name, value]) => (

@@ -5,7 +5,7 @@ import { commandLine, commandWords } from "../command-line.ts";
 import type { Danger } from "../danger.ts";
 import { t, useFrame } from "../frame.ts";
 import { Page } from "../layout.tsx";
-import { Hidden, Refused, Sentences, Verdict } from "../parts.tsx";
+import { Confirmation, Refused, Sentences, Verdict } from "../parts.tsx";
 import { ForecastView, Unknowns } from "./forecast.tsx";
 import { LastChanges } from "./order.tsx";
 import { ChangeOutcome } from "./outcome.tsx";
@@ -147,21 +147,6 @@ export const FileDryRunView: FC<{
       <Confirmation fields={fields} />
     </form>
   </Page>
-);
-
-const Confirmation: FC<{ fields: Record<string, string>; isDangerous?: boolean }> = ({
-  fields,
-  isDangerous,
-}) => (
-  <p class="row">
-    <Hidden fields={fields} />
-    <button class={isDangerous ? "primary critical" : "primary"} type="submit">
-      {t("Do it")}
-    </button>
-    <a class="button" href="/">
-      {t("Cancel")}
-    </a>
-  </p>
 );
 
 export const DoneView: FC<{ command: string; outcome: Outcome; sinceMs: number }> = ({

@@ -5,7 +5,7 @@ import type { OrderResult } from "../../status/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Order, sentenceOf, type Wish, wordsOf } from "../orders.tsx";
-import { Card, Explanations, Hidden, Said, Sentences, Time, Verdict } from "../parts.tsx";
+import { Card, Confirmation, Explanations, Said, Sentences, Time, Verdict } from "../parts.tsx";
 import type { Tone } from "../summary.ts";
 import { ForecastView } from "./forecast.tsx";
 
@@ -54,17 +54,11 @@ export const PreviewView: FC<{
             {t("I understand the harm, and want to go ahead all the same.")}
           </label>
         )}
-        <p class="row">
-          <Hidden fields={{ ...wish, ...fields }} />
-          {isPossible && (
-            <button class={isHarmful ? "primary critical" : "primary"} type="submit">
-              {t("Do it")}
-            </button>
-          )}
-          <a class="button" href="/">
-            {t("Cancel")}
-          </a>
-        </p>
+        <Confirmation
+          fields={{ ...wish, ...fields }}
+          isDangerous={isHarmful}
+          isPossible={isPossible}
+        />
       </form>
     </Page>
   );
