@@ -1,7 +1,16 @@
 /** The figures of a period, for the command, the page and the metrics. */
 import { english, type Message, say } from "../messages/mod.ts";
 import type { Availability } from "../status/mod.ts";
-import { clip, isDown, type Lane, type Lanes, laneKey, type Span, type State } from "./spans.ts";
+import {
+  clip,
+  isDown,
+  type Lane,
+  type Lanes,
+  laneKey,
+  lengthOf,
+  type Span,
+  type State,
+} from "./spans.ts";
 
 type Figures = Availability["services"][number];
 export type Outage = Figures["longest"][number];
@@ -39,10 +48,6 @@ function withoutGuesses(spans: Span[]): Span[] {
 function causeOf({ cause, isGuess }: Span): Message {
   if (cause === undefined) return say("availability.cause-not-kept");
   return isGuess && !cause.code.startsWith("availability.") ? say("probably", { cause }) : cause;
-}
-
-function lengthOf({ fromMs, toMs }: { fromMs: number; toMs: number }): number {
-  return toMs - fromMs;
 }
 
 export function figuresOf(name: string, lane: Lane): Figures {

@@ -44,6 +44,10 @@ export function isDown({ state }: Condition): boolean {
   return state === "planned" || state === "unplanned";
 }
 
+export function lengthOf({ fromMs, toMs }: { fromMs: number; toMs: number }): number {
+  return toMs - fromMs;
+}
+
 export function rounded(ms: number): number {
   return Math.round(ms / STEP_MS) * STEP_MS;
 }

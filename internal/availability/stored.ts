@@ -1,7 +1,7 @@
 /** The file of one month, by UTC. The nodes also exchange their records in this form. */
 import { z } from "zod";
 import { asMessage, english, isKnown, type Message, messageKey } from "../messages/mod.ts";
-import { clip, type Lane, type Lanes, type Span, STATES, STEP_MS } from "./spans.ts";
+import { clip, type Lane, type Lanes, lengthOf, type Span, STATES, STEP_MS } from "./spans.ts";
 
 /** The present month and the twelve before it. */
 export const MONTHS_KEPT = 13;
@@ -113,10 +113,6 @@ export function parseLanes(text: string): Lanes | null {
       return [key, lane];
     }),
   );
-}
-
-function lengthOf({ fromMs, toMs }: Span): number {
-  return toMs - fromMs;
 }
 
 /** The older half of the busiest lane becomes unknown, so that one flapping service costs the others nothing. */
