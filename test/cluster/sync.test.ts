@@ -23,10 +23,14 @@ case $1 in
   monitor) [ -e $state ] || exit 7;;
 esac`;
 
+/** The modes are set whatever the umask, because a preview shows only what every user can read. */
 function write(node: string, path: string, text: string, mode = 0o644): void {
   const file = join(cluster.root(node), path);
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text, { mode });
+  writeFileSync(file, text);
+  chmodSync(file, mode);
+  for (let folder = dirname(path); folder !== "/"; folder = dirname(folder))
+    chmodSync(join(cluster.root(node), folder), 0o755);
 }
 
 const run = (line: string, node = "node1") => cluster.exec(node, "sh", "-c", line);
@@ -51,8 +55,6 @@ beforeAll(async () => {
   cluster.up(3);
   await cluster.untilOnline(3, 120_000);
   for (const node of NODES) {
-    // As on a real machine. Only what every user can read is shown in a preview.
-    chmodSync(join(cluster.root(node), "etc"), 0o755);
     write(
       node,
       "/usr/lib/ocf/resource.d/test/reloading",

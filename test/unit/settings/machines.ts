@@ -44,8 +44,6 @@ export class Machine {
   /** Each call is a second later than the one before, on any machine. */
   edit(tree: Tree): void {
     seconds += 1;
-    // Another test in this process may have left a stricter one.
-    process.umask(0o022);
     for (const [path, text] of Object.entries(tree)) {
       const file = this.at(path);
       fs.mkdirSync(dirname(file), { recursive: true });
