@@ -23,11 +23,9 @@ export {
 export { survivalNote } from "./survival.ts";
 export {
   type Fencing,
-  MachineQuestion,
   MachineReport,
   type Machines,
   PORTS,
-  PortQuestion,
   PortReport,
   WatchdogReport,
   type Wishes,

@@ -2,7 +2,6 @@
 
 import { z } from "zod";
 import { Limits } from "../base/mod.ts";
-import type { MachineQuestion, PortQuestion } from "../init/mod.ts";
 import type { Availability, AvailabilityRequest, History, RecordRequest } from "./availability.ts";
 import type {
   AgentDescription,
@@ -11,6 +10,7 @@ import type {
   ParameterDescription,
 } from "./configuration.ts";
 import { Coded, Downtime, Moment, type Operation, type Overview } from "./model.ts";
+import type { MachineQuestion, PortQuestion } from "./setup-questions.ts";
 
 const texts = z.array(z.string());
 export const Id = z.string().min(1).max(Limits.nameCharacters);

@@ -101,7 +101,7 @@ const allowed: Record<string, string[]> = {
   member,
   ring: [...member, "host"],
   "corosync-ipc": [...member, "host", "ring"],
-  status: [...node, "init", ...reading],
+  status: [...node, ...reading],
   work: [...node, ...reading, "status", "check"],
   daily: [...node, ...reading, "status", "work", "pcs"],
   drill: [...node, ...reading, "status", "work"],

@@ -1,13 +1,14 @@
 /** What `muster check`, `muster logs`, `muster reload`, `muster sync`, `muster init`, the reports, the built-in alert and a dry run ask of another node. */
 
 import { z } from "zod";
-import { MachineQuestion, PortQuestion } from "../../init/mod.ts";
 import { SignedRequest } from "../../settings/mod.ts";
 import {
   AgentsRequest,
   IncidentsRequest,
+  MachineQuestion,
   OutputRequest,
   PartRequest,
+  PortQuestion,
   RecordRequest,
   ReloadRequest,
   ReportRequest,

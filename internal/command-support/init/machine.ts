@@ -12,8 +12,9 @@ import {
   watchdogHolder,
   watchdogTestState,
 } from "../../host/sbd/mod.ts";
-import type { MachineQuestion, MachineReport, WatchdogReport } from "../../init/mod.ts";
+import type { MachineReport, WatchdogReport } from "../../init/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
+import type { MachineQuestion } from "../../status/mod.ts";
 import { agentStates, ownConf, settingsOf } from "../check/mod.ts";
 import { installed } from "../packages/mod.ts";
 

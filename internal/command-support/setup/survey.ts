@@ -9,7 +9,6 @@ import {
   machineProblems,
   newNodeProblems,
   PORTS,
-  type PortQuestion,
   PortReport,
   type Problem,
   portProblems,
@@ -19,6 +18,7 @@ import {
 } from "../../init/mod.ts";
 import type { KnownHost, NodeAccess } from "../../pcs/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
+import type { PortQuestion } from "../../status/mod.ts";
 import { knock, machineReport } from "../init/mod.ts";
 
 const LOGIN_MS = 15_000;
