@@ -1,5 +1,4 @@
 import { basename } from "node:path";
-import { VERSION } from "../internal/base/mod.ts";
 import {
   closeCommand,
   commandNamed,
@@ -10,6 +9,7 @@ import {
   runCommand,
   useCommands,
 } from "../internal/command-support/program/mod.ts";
+import { VERSION } from "../internal/foundations/base/mod.ts";
 import { undecodedArgument, undecodedVariable, usageCode } from "./arguments.ts";
 import { commands } from "./commands.ts";
 

@@ -9,7 +9,7 @@ import {
   UsageError,
 } from "../internal/command-support/program/mod.ts";
 import { Paths, underRoot } from "../internal/host/os/mod.ts";
-import { migrateConfFile } from "../internal/ring/mod.ts";
+import { migrateConfFile } from "../internal/host/ring-daemon/mod.ts";
 
 const USAGE = `Usage: muster migrate 0.1.0
 

@@ -1,5 +1,5 @@
 /** What to say about a word that is no command. */
-import { nearest, shellWords } from "../internal/base/mod.ts";
+import { nearest, shellWords } from "../internal/foundations/base/mod.ts";
 import { commands } from "./commands.ts";
 
 /** The command that does what a word suggests. Its capitals stand for the arguments that it needs. */

@@ -5,8 +5,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { builtinAgents } from "../agents/mod.ts";
-import { grammarsBetween } from "../internal/cib/mod.ts";
-import { printXml } from "../internal/xml/mod.ts";
+import { grammarsBetween } from "../internal/foundations/cib/mod.ts";
+import { printXml } from "../internal/foundations/xml/mod.ts";
 
 const SCHEMA_FOLDER = "usr/share/muster/schemas";
 

@@ -1,8 +1,8 @@
 /** The manual's list of findings, made from the tables. `bun test/reference.ts` writes it. */
 
-import { CHECKS } from "../internal/check/mod.ts";
-import { english, say } from "../internal/messages/mod.ts";
-import { FINDINGS, type FindingRow } from "../internal/status/mod.ts";
+import { english, say } from "../internal/foundations/messages/mod.ts";
+import { CHECKS } from "../internal/reports/check/mod.ts";
+import { FINDINGS, type FindingRow } from "../internal/reports/status/mod.ts";
 
 const STATE_HEAD = `### The present state
 

@@ -1,5 +1,6 @@
 /** The manual's reference of muster's own commands, from their declarations. test/reference.ts writes it. */
 import { commands, ownCommands } from "../cmd/commands.ts";
+import { DAILY_COMMANDS } from "../internal/administration/daily/mod.ts";
 import {
   type Form,
   JOB_OPTIONS,
@@ -9,7 +10,6 @@ import {
   visibleForms,
 } from "../internal/command-support/program/mod.ts";
 import { CommonResult, keysOf } from "../internal/command-support/program/result-schema.ts";
-import { DAILY_COMMANDS } from "../internal/daily/mod.ts";
 
 const code = (text: string): string => `\`${text}\``;
 const common = optionRows(JOB_OPTIONS);

@@ -4,17 +4,22 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { commandRights, pcsdRoutes, runPcsCommands, siteRoutes } from "../internal/api/mod.ts";
-import { Limits } from "../internal/base/mod.ts";
+import { nodeEndpoints } from "../internal/engine/node/mod.ts";
+import { CORRECTIONS } from "../internal/engine/scheduler/mod.ts";
+import { Limits } from "../internal/foundations/base/mod.ts";
 import {
   CLUSTER_OPTIONS,
   findClusterOption,
   type KnownOption,
   OWN_META,
-} from "../internal/cib/mod.ts";
-import { nodeEndpoints } from "../internal/node/mod.ts";
-import { RING_REQUESTS } from "../internal/ring/requests.ts";
-import { CORRECTIONS } from "../internal/scheduler/mod.ts";
+} from "../internal/foundations/cib/mod.ts";
+import {
+  commandRights,
+  pcsdRoutes,
+  runPcsCommands,
+  siteRoutes,
+} from "../internal/frontends/api/mod.ts";
+import { RING_REQUESTS } from "../internal/host/ring-daemon/requests.ts";
 import { findingLists } from "./checks.ts";
 import { COMMAND_PARTS } from "./command-reference.ts";
 
@@ -69,7 +74,7 @@ export const INNER_LIMITS: ReadonlySet<string> = new Set(
 );
 
 function limitTables(): string {
-  return byTopic("internal/base/limits.ts")
+  return byTopic("internal/foundations/base/limits.ts")
     .map(([topic, entries]) => {
       const rows = entries
         .filter(([key]) => !INNER_LIMITS.has(key))
@@ -80,7 +85,7 @@ function limitTables(): string {
 }
 
 function correctionLists(): string {
-  return byTopic("internal/scheduler/corrections.ts")
+  return byTopic("internal/engine/scheduler/corrections.ts")
     .map(([topic, entries]) => {
       const items = entries.map(
         ([key]) => `* ${CORRECTIONS[key as keyof typeof CORRECTIONS][0]}\n`,

@@ -1,5 +1,9 @@
-import type { TokenStore } from "../../internal/api/mod.ts";
-import { printable } from "../../internal/base/mod.ts";
+import {
+  admitReader,
+  memberNames,
+  type PcsContext,
+  runAsVerb,
+} from "../../internal/administration/pcs/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { askPcsd } from "../../internal/command-support/peers/mod.ts";
 import {
@@ -12,8 +16,9 @@ import {
   ownCommand,
   REPORT_OPTIONS,
 } from "../../internal/command-support/program/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import type { TokenStore } from "../../internal/frontends/api/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
-import { admitReader, memberNames, type PcsContext, runAsVerb } from "../../internal/pcs/mod.ts";
 
 export const main = ownCommand({
   about: "Manages who may use the web page and the API, on all cluster nodes.",

@@ -1,5 +1,5 @@
 /** `muster dlm-fence`: dlm_controld runs it for a node that has failed, and waits for exit code 0. */
-import { DAEMON_FACILITY, ExitCode, Limits } from "../../internal/base/mod.ts";
+
 import { ask } from "../../internal/command-support/corosync/mod.ts";
 import { callEngine } from "../../internal/command-support/crm/mod.ts";
 import {
@@ -9,6 +9,7 @@ import {
   parseWords,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { DAEMON_FACILITY, ExitCode, Limits } from "../../internal/foundations/base/mod.ts";
 import { syslog } from "../../internal/host/daemon/mod.ts";
 import { type DlmFencing, fenceForDlm } from "./dlm-fencing.ts";
 

@@ -1,5 +1,5 @@
 /** When DLM may take a failed node for fenced. */
-import type { FenceHistoryEntry } from "../../internal/node/mod.ts";
+import type { FenceHistoryEntry } from "../../internal/engine/node/mod.ts";
 
 /** By this node's wall clock. */
 export interface Failure {

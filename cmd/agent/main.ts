@@ -12,8 +12,8 @@ import {
   runCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import type { AgentId } from "../../internal/executor/mod.ts";
-import { nativeAction } from "../../internal/executor/mod.ts";
+import type { AgentId } from "../../internal/engine/executor/mod.ts";
+import { nativeAction } from "../../internal/engine/executor/mod.ts";
 import {
   baseEnvironment,
   type FoundAgent,

@@ -1,7 +1,7 @@
-import { Ocf } from "../../internal/base/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
-import type { AgentId } from "../../internal/executor/mod.ts";
-import { unitName } from "../../internal/executor/mod.ts";
+import type { AgentId } from "../../internal/engine/executor/mod.ts";
+import { unitName } from "../../internal/engine/executor/mod.ts";
+import { Ocf } from "../../internal/foundations/base/mod.ts";
 import { serviceMetadata } from "../../internal/host/agents/mod.ts";
 
 /** An action on a systemd unit, without the cluster's drop-in: no engine would take that away again. */

@@ -1,9 +1,10 @@
 /** The incidents that one look of the built-in alert has to tell. */
-import { bestAccount, type Unheard, unheardIn } from "../../internal/alert/mod.ts";
-import { say } from "../../internal/messages/mod.ts";
-import type { Look } from "../../internal/node/mod.ts";
-import { isOnline, Overview } from "../../internal/status/mod.ts";
-import { type Incident, lastRunOf, withSentences } from "../../internal/timeline/mod.ts";
+
+import type { Look } from "../../internal/engine/node/mod.ts";
+import { say } from "../../internal/foundations/messages/mod.ts";
+import { bestAccount, type Unheard, unheardIn } from "../../internal/reports/alert/mod.ts";
+import { isOnline, Overview } from "../../internal/reports/status/mod.ts";
+import { type Incident, lastRunOf, withSentences } from "../../internal/reports/timeline/mod.ts";
 
 /** The whole look has 30 s. */
 const ASK_MS = 10_000;

@@ -1,6 +1,3 @@
-import { type Report, reportOf } from "../../internal/alert/mod.ts";
-import { err, ok, type Result } from "../../internal/base/mod.ts";
-import { localDate } from "../../internal/cib/mod.ts";
 import {
   absentMailServer,
   deliver,
@@ -17,9 +14,16 @@ import {
   REPORT_OPTIONS,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import {
+  BUILT_IN_ALERT,
+  builtInRecipients,
+  type Recipient,
+} from "../../internal/engine/node/mod.ts";
+import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
+import { localDate } from "../../internal/foundations/cib/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
-import { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "../../internal/node/mod.ts";
-import { absent, type Overview } from "../../internal/status/mod.ts";
+import { type Report, reportOf } from "../../internal/reports/alert/mod.ts";
+import { absent, type Overview } from "../../internal/reports/status/mod.ts";
 import { send } from "./send.ts";
 
 const SET_UP = `  pcs alert create id=notify path=${BUILT_IN_ALERT}

@@ -1,13 +1,5 @@
 /** `muster alert send`: one look at the cluster. The engine runs it on one node, and again after any exit code but 0. */
-import {
-  alarmOf,
-  gravestOf,
-  kindOf,
-  type Reason,
-  reasonsOf,
-  reportOf,
-} from "../../internal/alert/mod.ts";
-import type { Result } from "../../internal/base/mod.ts";
+
 import { deliver, recipientText, sendHeartbeat } from "../../internal/command-support/alert/mod.ts";
 import {
   readCib,
@@ -16,9 +8,23 @@ import {
 } from "../../internal/command-support/cluster/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { keepChecked } from "../../internal/command-support/status/mod.ts";
+import type { Look, LookAnswer } from "../../internal/engine/node/mod.ts";
+import type { Result } from "../../internal/foundations/base/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
-import type { Look, LookAnswer } from "../../internal/node/mod.ts";
-import { type Finding, isUnexplained, judge, type Overview } from "../../internal/status/mod.ts";
+import {
+  alarmOf,
+  gravestOf,
+  kindOf,
+  type Reason,
+  reasonsOf,
+  reportOf,
+} from "../../internal/reports/alert/mod.ts";
+import {
+  type Finding,
+  isUnexplained,
+  judge,
+  type Overview,
+} from "../../internal/reports/status/mod.ts";
 import { incidentsToTell } from "./incidents.ts";
 
 /** An engine of 0.3.0 that still runs after an upgrade gives no more than the period and the faults. */

@@ -1,6 +1,5 @@
 /** `muster availability`: for how long each service did not serve. */
-import { csvOf, percentText, reportOf } from "../../internal/availability/mod.ts";
-import { printable } from "../../internal/base/mod.ts";
+
 import { readAvailability } from "../../internal/command-support/availability/mod.ts";
 import {
   addToResult,
@@ -12,9 +11,15 @@ import {
   ownCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
-import { Availability, type AvailabilityRequest, Problem } from "../../internal/status/mod.ts";
-import { durationText, stamp } from "../../internal/timeline/mod.ts";
+import { csvOf, percentText, reportOf } from "../../internal/reports/availability/mod.ts";
+import {
+  Availability,
+  type AvailabilityRequest,
+  Problem,
+} from "../../internal/reports/status/mod.ts";
+import { durationText, stamp } from "../../internal/reports/timeline/mod.ts";
 
 const OPTIONS = {
   days: { type: "string", valueHint: "N", description: "the last N days (30)" },

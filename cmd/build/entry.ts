@@ -7,7 +7,7 @@
  * fits each entry and go on to runtime-settings.ts. The rules follow the code, each as length, new letter,
  * text; a length of 0 ends them. The code stands here assembled, so that building needs no assembler.
  */
-import { entryRules } from "../../internal/base/mod.ts";
+import { entryRules } from "../../internal/foundations/base/mod.ts";
 import {
   entryOf,
   exportedSymbol,

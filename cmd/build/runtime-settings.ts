@@ -2,7 +2,7 @@
  * Instructions that give the runtime its {@link RUNTIME_SETTINGS} before it starts. It takes them only
  * from the environment, so they call the C library's setenv for each, and then jump to the runtime.
  */
-import { RUNTIME_SETTINGS } from "../../internal/base/mod.ts";
+import { RUNTIME_SETTINGS } from "../../internal/foundations/base/mod.ts";
 import { Machine, machineCode, setFinalJump } from "./elf.ts";
 
 /** Each setting follows the code as a name and a value, padded with zeros. An empty name ends them. */

@@ -1,6 +1,5 @@
 /** `muster check --acknowledge` and `--unacknowledge`. */
-import { didYouMean, err, ok, type Result } from "../../internal/base/mod.ts";
-import { CHECKS, listed } from "../../internal/check/mod.ts";
+
 import { fileSource, inspect, liveSource } from "../../internal/command-support/check/mod.ts";
 import {
   mayCheck,
@@ -8,14 +7,16 @@ import {
   savedFindings,
 } from "../../internal/command-support/cluster/mod.ts";
 import { fileCib, liveCib } from "../../internal/command-support/pcs/mod.ts";
+import { didYouMean, err, ok, type Result } from "../../internal/foundations/base/mod.ts";
+import { xmlSafe } from "../../internal/foundations/xml/mod.ts";
+import { CHECKS, listed } from "../../internal/reports/check/mod.ts";
 import {
   acknowledgements,
   FINDINGS,
   type Finding,
   judge,
   setAcknowledgement,
-} from "../../internal/status/mod.ts";
-import { xmlSafe } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/status/mod.ts";
 
 /** A null reason takes the acknowledgement back. */
 export async function acknowledge(

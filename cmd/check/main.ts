@@ -1,5 +1,5 @@
 /** `muster check`: changes nothing, and ends with the exit code of a monitoring plugin. */
-import { err, ok, printable, type Result } from "../../internal/base/mod.ts";
+
 import { mayCheck } from "../../internal/command-support/cluster/mod.ts";
 import {
   complainAs,
@@ -11,12 +11,13 @@ import {
   printJson,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { err, ok, printable, type Result } from "../../internal/foundations/base/mod.ts";
 import {
   acknowledgedIn,
   acknowledgementOf,
   acknowledgements,
   VERDICT_CODES,
-} from "../../internal/status/mod.ts";
+} from "../../internal/reports/status/mod.ts";
 import { checkTakeOver } from "./take-over.ts";
 import { type Report, reportText } from "./text.ts";
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Finding } from "../../internal/status/mod.ts";
+import { Finding } from "../../internal/reports/status/mod.ts";
 
 const texts = z.array(z.string());
 

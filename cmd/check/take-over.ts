@@ -1,8 +1,9 @@
 /** `muster check --take-over`: reads this node's files, and nothing else. */
-import { ok, type Result } from "../../internal/base/mod.ts";
-import { runChecks, TAKE_OVER_CHECKS } from "../../internal/check/mod.ts";
+
 import { readFacts } from "../../internal/command-support/check/mod.ts";
+import { ok, type Result } from "../../internal/foundations/base/mod.ts";
 import { Paths } from "../../internal/host/os/mod.ts";
+import { runChecks, TAKE_OVER_CHECKS } from "../../internal/reports/check/mod.ts";
 import { blocks, findingBlocks, type Report } from "./text.ts";
 
 export function checkTakeOver(): Result<{

@@ -1,8 +1,14 @@
 /** What `muster check` prints for people. */
-import { printable } from "../../internal/base/mod.ts";
-import { findingLines, listed, type SingleFailure, seconds } from "../../internal/check/mod.ts";
+
 import type { Source } from "../../internal/command-support/check/mod.ts";
-import type { Finding } from "../../internal/status/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import {
+  findingLines,
+  listed,
+  type SingleFailure,
+  seconds,
+} from "../../internal/reports/check/mod.ts";
+import type { Finding } from "../../internal/reports/status/mod.ts";
 
 /** More findings of one kind than this are named, and not spelt out. */
 const MOST_ALIKE = 5;

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { shellQuote } from "../../internal/base/mod.ts";
+import { shellQuote } from "../../internal/foundations/base/mod.ts";
 import { SECRETS_FOLDER, sumOf } from "../../internal/host/agents/mod.ts";
 import { readRegular } from "../../internal/host/files/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";

@@ -1,7 +1,8 @@
 /** cibsecret: parameters whose values lie in files on each node, with only a mark in the CIB. */
-import { ExitCode } from "../../internal/base/mod.ts";
+
 import { cibPath, ToolError } from "../../internal/command-support/crm/mod.ts";
 import { errOut, out, runCommand } from "../../internal/command-support/program/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
 import { mirrorScript } from "./files.ts";
 import { runOnPeers } from "./peers.ts";
 import { Secret } from "./secret.ts";

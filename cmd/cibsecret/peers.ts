@@ -1,10 +1,11 @@
 /** Runs a script on the nodes. It goes by standard input: no secret shows in a list of processes. */
-import { ExitCode } from "../../internal/base/mod.ts";
+
 import { ToolError } from "../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../internal/command-support/pcs/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
 
 const SSH = ["ssh", "-o", "StrictHostKeyChecking=accept-new", "-o", "ConnectTimeout=10", "--"];
 /** Time enough to type a password. */

@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer";
 import { writeSync } from "node:fs";
-import { ExitCode } from "../../internal/base/mod.ts";
 import { ToolError } from "../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../internal/command-support/pcs/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
 import { readSecret, SECRET } from "../../internal/host/agents/mod.ts";
 import { removeScript, storeScript } from "./files.ts";
 import { runEverywhere } from "./peers.ts";

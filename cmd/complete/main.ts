@@ -1,5 +1,6 @@
 /** `muster complete`: the completion scripts of bash and zsh ask it what may stand at the cursor. */
 
+import type { NameKind } from "../../internal/administration/pcs/mod.ts";
 import {
   allOptions,
   argumentPlaces,
@@ -8,7 +9,6 @@ import {
   out,
   visibleForms,
 } from "../../internal/command-support/program/mod.ts";
-import type { NameKind } from "../../internal/pcs/mod.ts";
 import { declarationOf, ownNames } from "../commands.ts";
 import { namesOf } from "./names.ts";
 
@@ -57,8 +57,8 @@ async function wordsAfter(program: string, words: string[], begun: string): Prom
   if (Object.hasOwn(OPTION_VALUES, option)) return namesOf(OPTION_VALUES[option]!, begun);
   if (program === "pcs") {
     if (words[0] === "resource" && words.includes("meta") && words.length > 2)
-      return (await import("../../internal/cib/mod.ts")).RESOURCE_META_NAMES;
-    const { completionAt } = await import("../../internal/pcs/mod.ts");
+      return (await import("../../internal/foundations/cib/mod.ts")).RESOURCE_META_NAMES;
+    const { completionAt } = await import("../../internal/administration/pcs/mod.ts");
     const { verbs, kinds } = await completionAt(words);
     return [...verbs, ...(await Promise.all(kinds.map((kind) => namesOf(kind, begun)))).flat()];
   }

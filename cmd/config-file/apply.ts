@@ -2,15 +2,21 @@
 
 import { dirname, resolve } from "node:path";
 import {
-  decodeSettings,
-  decodeText,
-  err,
-  Limits,
-  printable,
-  type Result,
-  shell,
-} from "../../internal/base/mod.ts";
-import { isDisabledItself } from "../../internal/cib/mod.ts";
+  type Applied,
+  type ApplyOptions,
+  applyPlan,
+  bansWithoutConsent,
+  type Failure,
+  type FileText,
+  type Message,
+  messageText,
+  OUTDATED,
+  type Plan,
+  type Planned,
+  planFile,
+  planText,
+} from "../../internal/administration/config-file/mod.ts";
+import type { PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   confirm,
@@ -33,21 +39,15 @@ import {
 } from "../../internal/command-support/program/mod.ts";
 import { lastLinesOf } from "../../internal/command-support/service-output/mod.ts";
 import {
-  type Applied,
-  type ApplyOptions,
-  applyPlan,
-  bansWithoutConsent,
-  type Failure,
-  type FileText,
-  type Message,
-  messageText,
-  OUTDATED,
-  type Plan,
-  type Planned,
-  planFile,
-  planText,
-} from "../../internal/config-file/mod.ts";
-import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
+  decodeSettings,
+  decodeText,
+  err,
+  Limits,
+  printable,
+  type Result,
+  shell,
+} from "../../internal/foundations/base/mod.ts";
+import { isDisabledItself } from "../../internal/foundations/cib/mod.ts";
 import { complain, refuseRemoteCib } from "./arguments.ts";
 
 const DIFF_OPTIONS = {
@@ -89,7 +89,7 @@ const APPLY_OPTIONS = {
 } as const;
 
 const document: Schema = async (z) => {
-  const { Applied } = await import("../../internal/status/mod.ts");
+  const { Applied } = await import("../../internal/reports/status/mod.ts");
   const failure = z.looseObject({ kind: z.string(), cause: z.string(), next: z.string() });
   return z.union([
     Applied.extend({ failure: failure.nullish(), heldBack: z.array(z.string()).optional() }),

@@ -1,6 +1,6 @@
-import { printable } from "../../internal/base/mod.ts";
 import { remoteRefusal } from "../../internal/command-support/crm/mod.ts";
 import { errOut, UsageError } from "../../internal/command-support/program/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
 
 /** Prints lines on standard error. They may quote a file, so control characters are written out. */
 export function complain(...lines: string[]): void {

@@ -1,14 +1,3 @@
-import type { Result } from "../../internal/base/mod.ts";
-import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import {
-  addToResult,
-  form,
-  JSON_OPTION,
-  out,
-  ownCommand,
-  runCommand,
-  UsageError,
-} from "../../internal/command-support/program/mod.ts";
 import {
   DATA_WORDS,
   exampleIds,
@@ -19,8 +8,19 @@ import {
   nfsExample,
   readWishes,
   serviceExample,
-} from "../../internal/config-file/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/administration/config-file/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import {
+  addToResult,
+  form,
+  JSON_OPTION,
+  out,
+  ownCommand,
+  runCommand,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
+import type { Result } from "../../internal/foundations/base/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import galera from "../../packaging/docs/examples/galera.yaml" with { type: "text" };
 import openstack from "../../packaging/docs/examples/openstack.yaml" with { type: "text" };
 import postgresql from "../../packaging/docs/examples/postgresql.yaml" with { type: "text" };

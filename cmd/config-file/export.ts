@@ -1,3 +1,4 @@
+import { exportCluster, jsonSchema } from "../../internal/administration/config-file/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   form,
@@ -8,7 +9,6 @@ import {
   printJson,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import { exportCluster, jsonSchema } from "../../internal/config-file/mod.ts";
 import { complain, refuseRemoteCib } from "./arguments.ts";
 
 const OPTIONS = {

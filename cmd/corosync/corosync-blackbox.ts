@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { ask } from "../../internal/command-support/corosync/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
-import { blackboxFile } from "../../internal/ring/mod.ts";
+import { blackboxFile } from "../../internal/host/ring-daemon/mod.ts";
 
 const USAGE = `usage: corosync-blackbox
 

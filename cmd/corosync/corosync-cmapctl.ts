@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { decodeSettings, type Result } from "../../internal/base/mod.ts";
 import { ask, connectError, getopt } from "../../internal/command-support/corosync/mod.ts";
 import { errOut, out, readUserFile } from "../../internal/command-support/program/mod.ts";
+import { decodeSettings, type Result } from "../../internal/foundations/base/mod.ts";
 import type { CmapEntry as Entry, MapName } from "../../internal/host/clients/mod.ts";
 import { track } from "./cmapctl-track.ts";
 import { CMAPCTL_USAGE } from "./cmapctl-usage.ts";

@@ -1,6 +1,6 @@
-import { DAEMON_FACILITY } from "../../internal/base/mod.ts";
 import { ask, getopt, startInBackground } from "../../internal/command-support/corosync/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { DAEMON_FACILITY } from "../../internal/foundations/base/mod.ts";
 import type { LinkStatus, QuorumAnswer } from "../../internal/host/clients/mod.ts";
 import { watchQuorum } from "../../internal/host/clients/mod.ts";
 import { notifySupervisor, syslog } from "../../internal/host/daemon/mod.ts";

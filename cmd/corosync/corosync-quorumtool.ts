@@ -1,7 +1,7 @@
 import { lookupService } from "node:dns/promises";
-import { COROSYNC_VERSION } from "../../internal/base/mod.ts";
 import { ask, getopt } from "../../internal/command-support/corosync/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { COROSYNC_VERSION } from "../../internal/foundations/base/mod.ts";
 import type { QuorumAnswer, RingRequest } from "../../internal/host/clients/mod.ts";
 import { watchQuorum } from "../../internal/host/clients/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";

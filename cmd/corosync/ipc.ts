@@ -7,8 +7,8 @@ import {
   parseWords,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import { runLibraryServer } from "../../internal/corosync-ipc/mod.ts";
-import { FIRST_LIBRARY_FD } from "../../internal/ring/mod.ts";
+import { runLibraryServer } from "../../internal/host/corosync-ipc/mod.ts";
+import { FIRST_LIBRARY_FD } from "../../internal/host/ring-daemon/mod.ts";
 
 const USAGE = `Usage: muster corosync-ipc
 

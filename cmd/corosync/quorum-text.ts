@@ -1,6 +1,6 @@
-import { timeTexts } from "../../internal/crm-output/mod.ts";
 import type { QuorumAnswer } from "../../internal/host/clients/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
+import { timeTexts } from "../../internal/reports/crm-output/mod.ts";
 
 export interface Show {
   hex: boolean;

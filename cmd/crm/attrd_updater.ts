@@ -1,5 +1,3 @@
-import { ExitCode } from "../../internal/base/mod.ts";
-import { parseIntervalMs } from "../../internal/cib/mod.ts";
 import {
   callEngine,
   exitCodeOf,
@@ -12,9 +10,11 @@ import {
   ToolError,
   type ToolRun,
 } from "../../internal/command-support/crm/mod.ts";
+import type { AttributeUpdateCall } from "../../internal/engine/node/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { parseIntervalMs } from "../../internal/foundations/cib/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 import { shutOut } from "../../internal/host/clients/mod.ts";
-import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
 import { attributeNode } from "./attribute/node.ts";
 
 const COMMANDS: OptionSpec[] = [

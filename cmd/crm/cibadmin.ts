@@ -1,6 +1,3 @@
-import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
-import type { CibOperation, CibRequest } from "../../internal/cib/mod.ts";
-import { CibFailures, isSection } from "../../internal/cib/mod.ts";
 import {
   type CibRefusal,
   type CibSource,
@@ -21,7 +18,10 @@ import {
   textOrNull,
 } from "../../internal/command-support/crm/mod.ts";
 import { errOut } from "../../internal/command-support/program/mod.ts";
-import { Element, printXml } from "../../internal/xml/mod.ts";
+import { CRM_FEATURE_SET, ExitCode } from "../../internal/foundations/base/mod.ts";
+import type { CibOperation, CibRequest } from "../../internal/foundations/cib/mod.ts";
+import { CibFailures, isSection } from "../../internal/foundations/cib/mod.ts";
+import { Element, printXml } from "../../internal/foundations/xml/mod.ts";
 import { type AccessStyle, accessText, showAccess } from "./cib/show-access.ts";
 import { resolveXPathChange } from "./cib/xpath-change.ts";
 
@@ -214,7 +214,7 @@ async function printDigest(
   command: string,
   input: Element | undefined,
 ): Promise<number> {
-  const { cibDigest, diskDigest } = await import("../../internal/cib/mod.ts");
+  const { cibDigest, diskDigest } = await import("../../internal/foundations/cib/mod.ts");
   const element = input!;
   const digest = command === "md5-sum" ? diskDigest(element) : cibDigest(element);
   if (command === "md5-sum" && output.isText) errOut("Digest: ");
@@ -311,7 +311,7 @@ async function refused(
   if (invalid === null) return code;
   if (live && request.operation !== "upgrade")
     output.quote("output", printXml(invalid, { pretty: true }));
-  const { whyInvalid } = await import("../../internal/cib/mod.ts");
+  const { whyInvalid } = await import("../../internal/foundations/cib/mod.ts");
   hint(whyInvalid(invalid), isGiven(options, "verbose"));
   return code;
 }

@@ -1,5 +1,3 @@
-import { ExitCode, PosixPattern } from "../../internal/base/mod.ts";
-import { type CibFailure, CibFailures } from "../../internal/cib/mod.ts";
 import {
   type CibSource,
   isGiven,
@@ -13,7 +11,9 @@ import {
   textOption,
 } from "../../internal/command-support/crm/mod.ts";
 import { callerVariable } from "../../internal/command-support/program/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import { ExitCode, PosixPattern } from "../../internal/foundations/base/mod.ts";
+import { type CibFailure, CibFailures } from "../../internal/foundations/cib/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 import { attributeNode } from "./attribute/node.ts";
 import {
   type AttributePlace,

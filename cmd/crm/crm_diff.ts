@@ -1,5 +1,3 @@
-import { ExitCode } from "../../internal/base/mod.ts";
-import { diffCib, patchCib } from "../../internal/cib/mod.ts";
 import {
   flagOption,
   isGiven,
@@ -16,7 +14,9 @@ import {
   textOption,
   textOrNull,
 } from "../../internal/command-support/crm/mod.ts";
-import { type Element, printXml } from "../../internal/xml/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { diffCib, patchCib } from "../../internal/foundations/cib/mod.ts";
+import { type Element, printXml } from "../../internal/foundations/xml/mod.ts";
 
 const OPTIONS: OptionSpec[] = [
   textOption("original", "o", "File with the first XML", "XML"),

@@ -1,4 +1,3 @@
-import { EXIT_TEXTS, ExitCode, exitText } from "../../internal/base/mod.ts";
 import {
   exitCodeText,
   isGiven,
@@ -7,7 +6,8 @@ import {
   runTool,
   type ToolRun,
 } from "../../internal/command-support/crm/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import { EXIT_TEXTS, ExitCode, exitText } from "../../internal/foundations/base/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 import {
   type CodeRow,
   EXIT_NAMES,

@@ -1,8 +1,8 @@
-import { ExitCode } from "../../internal/base/mod.ts";
 import type { OptionSpec, ParsedOptions } from "../../internal/command-support/crm/mod.ts";
 import { type CibSource, openCib, versionText } from "../../internal/command-support/crm/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
-import { xpathLiteral } from "../../internal/xml/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { xpathLiteral } from "../../internal/foundations/xml/mod.ts";
 import { FRONT_OPTIONS, type ShellTool, shellOptions, wrongUsage } from "./common/shell-options.ts";
 
 const OPTIONS: readonly OptionSpec[] = [
@@ -109,7 +109,7 @@ async function query({ resource, node, operation, interval, quiet }: Asked): Pro
     errOut("error: could not query CIB for fail counts\n");
     return opened.error.code;
   }
-  const { parseIntervalMs } = await import("../../internal/cib/mod.ts");
+  const { parseIntervalMs } = await import("../../internal/foundations/cib/mod.ts");
   const base = `fail-count-${resource}`;
   const one = `${base}#${operation}_${parseIntervalMs(interval) ?? 0}`;
   let name = operation === "" ? base : one;
@@ -147,7 +147,7 @@ async function sum(
 
 async function clear({ resource, node, operation, interval, quiet }: Asked): Promise<number> {
   const { main: crmResource } = await import("./crm_resource.ts");
-  const { parseIntervalMs } = await import("../../internal/cib/mod.ts");
+  const { parseIntervalMs } = await import("../../internal/foundations/cib/mod.ts");
   const argv = [...(quiet ? ["--quiet"] : []), "--cleanup", "-N", node, "-r", resource];
   if (operation !== "") argv.push("-n", operation, "-I", `${parseIntervalMs(interval) ?? 0}ms`);
   return crmResource(argv);

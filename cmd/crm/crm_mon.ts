@@ -1,5 +1,4 @@
 import { writeFileSync } from "node:fs";
-import { assert, ExitCode } from "../../internal/base/mod.ts";
 import {
   cibPath,
   flagOption,
@@ -16,14 +15,15 @@ import {
   usageText,
 } from "../../internal/command-support/crm/mod.ts";
 import { errOut, isCaptured, out } from "../../internal/command-support/program/mod.ts";
+import { assert, ExitCode } from "../../internal/foundations/base/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
+import { useUmask } from "../../internal/host/os/mod.ts";
 import {
   HtmlSink,
   type StatusReport,
   TextSink,
   writeClusterStatus,
-} from "../../internal/crm-output/mod.ts";
-import { useUmask } from "../../internal/host/os/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/crm-output/mod.ts";
 import { cgiHead, htmlOptions } from "./common/html-options.ts";
 import { withTodaysOptions } from "./mon/older-options.ts";
 import { reportOn } from "./mon/render.ts";
@@ -188,7 +188,7 @@ async function once(tool: ToolRun, request: MonitorRequest, legacy: boolean): Pr
 async function show(tool: ToolRun, report: StatusReport, legacy: boolean): Promise<void> {
   const { output } = tool;
   if (legacy || output.isXml) {
-    const { clusterStatusXml } = await import("../../internal/crm-output/mod.ts");
+    const { clusterStatusXml } = await import("../../internal/reports/crm-output/mod.ts");
     const parts = clusterStatusXml(report);
     if (legacy) out(printResult(new Element("crm_mon", { version: "3.0.0" }, parts)));
     else for (const part of parts) output.add(part);

@@ -1,5 +1,4 @@
 import { existsSync } from "node:fs";
-import { ExitCode } from "../../internal/base/mod.ts";
 import {
   callEngine,
   cibPath,
@@ -15,9 +14,10 @@ import {
   type ToolRun,
 } from "../../internal/command-support/crm/mod.ts";
 import { callerVariable } from "../../internal/command-support/program/mod.ts";
+import type { ClusterInfo } from "../../internal/engine/node/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import type { ClusterInfo } from "../../internal/node/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
 
 const COMMANDS: OptionSpec[] = [
   { long: "cluster-id", short: "i", help: "Print this node's corosync node id", group: "Commands" },

@@ -1,4 +1,3 @@
-import { ExitCode } from "../../internal/base/mod.ts";
 import {
   isGiven,
   lastValue,
@@ -9,6 +8,7 @@ import {
   ToolError,
   type ToolRun,
 } from "../../internal/command-support/crm/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
 import {
   failure,
   namedNode,

@@ -1,11 +1,3 @@
-import { ExitCode } from "../../internal/base/mod.ts";
-import {
-  type DateOutcome,
-  type DateTime,
-  evaluateDate,
-  fromEpoch,
-  parseDate,
-} from "../../internal/cib/mod.ts";
 import {
   isGiven,
   lastValue,
@@ -19,7 +11,15 @@ import {
   type ToolRun,
   textOrNull,
 } from "../../internal/command-support/crm/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import {
+  type DateOutcome,
+  type DateTime,
+  evaluateDate,
+  fromEpoch,
+  parseDate,
+} from "../../internal/foundations/cib/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 import { dateContext } from "./common/local-time.ts";
 
 const TOOL: ToolInfo = {

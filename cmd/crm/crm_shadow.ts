@@ -1,7 +1,5 @@
 import { mkdirSync, readFileSync, unlinkSync } from "node:fs";
 import { dirname } from "node:path";
-import { CRM_FEATURE_SET, ExitCode, unhidden } from "../../internal/base/mod.ts";
-import { diffCib } from "../../internal/cib/mod.ts";
 import {
   changeFile,
   isGiven,
@@ -19,7 +17,9 @@ import {
   Verbatim,
 } from "../../internal/command-support/crm/mod.ts";
 import { fileErrorText } from "../../internal/command-support/program/mod.ts";
-import { Element, printXml } from "../../internal/xml/mod.ts";
+import { CRM_FEATURE_SET, ExitCode, unhidden } from "../../internal/foundations/base/mod.ts";
+import { diffCib } from "../../internal/foundations/cib/mod.ts";
+import { Element, printXml } from "../../internal/foundations/xml/mod.ts";
 import { patchText } from "./cib/patch-text.ts";
 import { enterShadow, tellHowToLeave } from "./cib/shadow-shell.ts";
 

@@ -1,5 +1,4 @@
 import { statSync } from "node:fs";
-import { ExitCode } from "../../internal/base/mod.ts";
 import {
   flagOption,
   isGiven,
@@ -12,8 +11,9 @@ import {
   type ToolRun,
 } from "../../internal/command-support/crm/mod.ts";
 import { errOut } from "../../internal/command-support/program/mod.ts";
-import type { Injections, Section } from "../../internal/crm-output/mod.ts";
-import { printXml } from "../../internal/xml/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { printXml } from "../../internal/foundations/xml/mod.ts";
+import type { Injections, Section } from "../../internal/reports/crm-output/mod.ts";
 import type { InputSource } from "./simulate/input.ts";
 import type { SimulationRequest } from "./simulate/run.ts";
 import { startAgainForLargeInput } from "./simulate/start-again.ts";

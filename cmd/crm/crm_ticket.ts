@@ -1,5 +1,3 @@
-import { ExitCode, isTrue, shellQuote } from "../../internal/base/mod.ts";
-import type { CibFailure } from "../../internal/cib/mod.ts";
 import {
   type CibSource,
   exitCodeText,
@@ -13,9 +11,11 @@ import {
   type ToolRun,
   textOption,
 } from "../../internal/command-support/crm/mod.ts";
-import { timeTexts } from "../../internal/crm-output/mod.ts";
+import { ExitCode, isTrue, shellQuote } from "../../internal/foundations/base/mod.ts";
+import type { CibFailure } from "../../internal/foundations/cib/mod.ts";
+import { Element, printXml, xpathLiteral } from "../../internal/foundations/xml/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
-import { Element, printXml, xpathLiteral } from "../../internal/xml/mod.ts";
+import { timeTexts } from "../../internal/reports/crm-output/mod.ts";
 
 const QUERIES: OptionSpec[] = [
   { long: "info", short: "l", help: "Show tickets", group: "Queries" },

@@ -1,14 +1,4 @@
 import { writeFileSync } from "node:fs";
-import { ExitCode } from "../../internal/base/mod.ts";
-import {
-  likelyMistakes,
-  longParameters,
-  newerCibWarnings,
-  schemaNumber,
-  upgradeCib,
-  validateCib,
-  whyInvalid,
-} from "../../internal/cib/mod.ts";
 import {
   hint,
   isGiven,
@@ -25,7 +15,6 @@ import {
   textOrNull,
 } from "../../internal/command-support/crm/mod.ts";
 import { errOut } from "../../internal/command-support/program/mod.ts";
-import { localNow } from "../../internal/host/os/mod.ts";
 import {
   decide,
   QuorumPolicy,
@@ -33,8 +22,19 @@ import {
   unpackConstraints,
   unpackStatus,
   type WorkingSet,
-} from "../../internal/scheduler/mod.ts";
-import { type Element, printXml } from "../../internal/xml/mod.ts";
+} from "../../internal/engine/scheduler/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import {
+  likelyMistakes,
+  longParameters,
+  newerCibWarnings,
+  schemaNumber,
+  upgradeCib,
+  validateCib,
+  whyInvalid,
+} from "../../internal/foundations/cib/mod.ts";
+import { type Element, printXml } from "../../internal/foundations/xml/mod.ts";
+import { localNow } from "../../internal/host/os/mod.ts";
 import { Unvalidated } from "./cib/unvalidated.ts";
 import { deprecations } from "./verify/deprecations.ts";
 import { ignoredSettings } from "./verify/ignored.ts";

@@ -1,5 +1,3 @@
-import { ExitCode, shell } from "../../internal/base/mod.ts";
-import { parseIntervalMs } from "../../internal/cib/mod.ts";
 import {
   callEngine,
   exitCodeOf,
@@ -13,8 +11,10 @@ import {
   ToolError,
   type ToolRun,
 } from "../../internal/command-support/crm/mod.ts";
-import type { LocalFailure } from "../../internal/node/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import type { LocalFailure } from "../../internal/engine/node/mod.ts";
+import { ExitCode, shell } from "../../internal/foundations/base/mod.ts";
+import { parseIntervalMs } from "../../internal/foundations/cib/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 
 const COMMANDS: OptionSpec[] = [
   { long: "status", short: "S", value: "text", help: "Show the state of a node's controller" },

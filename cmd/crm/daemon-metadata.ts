@@ -2,10 +2,11 @@
  * Pacemaker's daemons under their own names. The engine does their work, so they only answer `metadata`,
  * from which crmsh learns the parameters of fence devices and, before version 4.6.2, the cluster options.
  */
-import { ExitCode } from "../../internal/base/mod.ts";
+
 import { runTool, ToolError } from "../../internal/command-support/crm/mod.ts";
 import { out } from "../../internal/command-support/program/mod.ts";
-import { printXml } from "../../internal/xml/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { printXml } from "../../internal/foundations/xml/mod.ts";
 import { listXml } from "./common/option-lists.ts";
 import { daemonOptionList } from "./common/option-table.ts";
 

@@ -1,4 +1,13 @@
-import { ExitCode } from "../../internal/base/mod.ts";
+import {
+  isGiven,
+  lastValue,
+  OUTPUT_OPTIONS,
+  runTool,
+  ToolError,
+  type ToolInfo,
+  type ToolRun,
+} from "../../internal/command-support/crm/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
 import {
   addDuration,
   type DateStyle,
@@ -9,17 +18,8 @@ import {
   parseDate,
   parseDuration,
   parseInterval,
-} from "../../internal/cib/mod.ts";
-import {
-  isGiven,
-  lastValue,
-  OUTPUT_OPTIONS,
-  runTool,
-  ToolError,
-  type ToolInfo,
-  type ToolRun,
-} from "../../internal/command-support/crm/mod.ts";
-import { Element, Text } from "../../internal/xml/mod.ts";
+} from "../../internal/foundations/cib/mod.ts";
+import { Element, Text } from "../../internal/foundations/xml/mod.ts";
 import { dateContext } from "./common/local-time.ts";
 
 const TOOL: ToolInfo = {

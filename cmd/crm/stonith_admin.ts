@@ -1,4 +1,3 @@
-import { ExitCode, Limits } from "../../internal/base/mod.ts";
 import {
   callEngine,
   HTML_OPTIONS,
@@ -14,15 +13,16 @@ import {
   textOption,
   Verbatim,
 } from "../../internal/command-support/crm/mod.ts";
+import type { FenceHistoryEntry, LocalFailure } from "../../internal/engine/node/mod.ts";
+import { ExitCode, Limits } from "../../internal/foundations/base/mod.ts";
+import { Element, Text } from "../../internal/foundations/xml/mod.ts";
+import { localOffset } from "../../internal/host/os/mod.ts";
 import {
   fenceEventText,
   fenceEventXml,
   htmlPage,
   timeTexts,
-} from "../../internal/crm-output/mod.ts";
-import { localOffset } from "../../internal/host/os/mod.ts";
-import type { FenceHistoryEntry, LocalFailure } from "../../internal/node/mod.ts";
-import { Element, Text } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/crm-output/mod.ts";
 import { cgiHead, htmlOptions } from "./common/html-options.ts";
 
 const OPTIONS: OptionSpec[] = [

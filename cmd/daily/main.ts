@@ -1,5 +1,6 @@
-/** `muster move`, `stop`, `standby` and the like: their help. The table in `internal/daily` says what each does. */
+/** `muster move`, `stop`, `standby` and the like: their help. The table in `internal/administration/daily` says what each does. */
 
+import { DAILY_COMMANDS } from "../../internal/administration/daily/mod.ts";
 import {
   DECLARED,
   OPTIONS,
@@ -13,7 +14,6 @@ import {
   type Given,
   ownCommand,
 } from "../../internal/command-support/program/mod.ts";
-import { DAILY_COMMANDS } from "../../internal/daily/mod.ts";
 
 const ALL_OPTION = { all: { type: "boolean", description: "the whole cluster" } } as const;
 

@@ -1,11 +1,19 @@
 /** `muster undo`: the last changes in words, from this node's checkpoints, and the way back from one. */
+
+import { unfencedNodes } from "../../internal/administration/config-file/mod.ts";
 import {
-  changeSummary,
-  isPassing,
-  type SavedVersion,
-  type Undoable,
-  undoableChanges,
-} from "../../internal/changes/mod.ts";
+  NotStarted,
+  type Order,
+  type Preview,
+  undoOrder,
+} from "../../internal/administration/daily/mod.ts";
+import {
+  localText,
+  type PcsEnvironment,
+  predictionText,
+  savedConfigurations,
+} from "../../internal/administration/pcs/mod.ts";
+import type { Snapshot } from "../../internal/administration/work/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import {
   clusterNow,
@@ -25,16 +33,14 @@ import {
   out,
   ownCommand,
 } from "../../internal/command-support/program/mod.ts";
-import { unfencedNodes } from "../../internal/config-file/mod.ts";
-import { NotStarted, type Order, type Preview, undoOrder } from "../../internal/daily/mod.ts";
 import {
-  localText,
-  type PcsEnvironment,
-  predictionText,
-  savedConfigurations,
-} from "../../internal/pcs/mod.ts";
-import type { Snapshot } from "../../internal/work/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+  changeSummary,
+  isPassing,
+  type SavedVersion,
+  type Undoable,
+  undoableChanges,
+} from "../../internal/foundations/changes/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 
 const MOST_SHOWN = 10;
 

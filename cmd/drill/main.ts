@@ -1,4 +1,11 @@
 import { constants } from "node:os";
+import {
+  DrillFailure,
+  type Plan,
+  planDrill,
+  runDrill,
+} from "../../internal/administration/drill/mod.ts";
+import { NO_CLUSTER, type Snapshot } from "../../internal/administration/work/mod.ts";
 import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { look, showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
@@ -15,9 +22,7 @@ import {
   waitOption,
 } from "../../internal/command-support/program/mod.ts";
 import { runJob } from "../../internal/command-support/setup/mod.ts";
-import { DrillFailure, type Plan, planDrill, runDrill } from "../../internal/drill/mod.ts";
-import { placementOf } from "../../internal/forecast/mod.ts";
-import { NO_CLUSTER, type Snapshot } from "../../internal/work/mod.ts";
+import { placementOf } from "../../internal/reports/forecast/mod.ts";
 import { liveSite, print } from "./site.ts";
 import { watchdogDrill } from "./watchdog.ts";
 
@@ -55,7 +60,7 @@ sync, other planned work is under way, or the check objects to a step. It passes
 keep running on each node, and the cluster ends as healthy as before.`,
       options: OPTIONS,
       result: async (z) => {
-        const { Downtime } = await import("../../internal/status/mod.ts");
+        const { Downtime } = await import("../../internal/reports/status/mod.ts");
         return z.object({ plan: z.array(z.string()), outages: z.array(Downtime) });
       },
       run: drill,

@@ -1,5 +1,6 @@
 /** `muster drill --fence NODE --prove-watchdog`. The node is emptied first, since its watchdog may turn out not to fire. */
-import { shell } from "../../internal/base/mod.ts";
+
+import { startStep } from "../../internal/administration/init/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { UsageError } from "../../internal/command-support/program/mod.ts";
 import {
@@ -9,7 +10,7 @@ import {
   runSteps,
   watchdogOf,
 } from "../../internal/command-support/setup/mod.ts";
-import { startStep } from "../../internal/init/mod.ts";
+import { shell } from "../../internal/foundations/base/mod.ts";
 
 const RECOVERY_MS = 900_000;
 

@@ -2,13 +2,13 @@
 
 import { builtinAgents } from "../../agents/mod.ts";
 import type { AgentNews, AgentOrder } from "../../internal/command-support/daemon/mod.ts";
+import type { Cancel, Log } from "../../internal/foundations/ports/mod.ts";
 import type { AgentHost, AgentRun } from "../../internal/host/agents/mod.ts";
 import { createAgentHost, protectFromOomKiller } from "../../internal/host/agents/mod.ts";
 import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { HealthWatcher } from "../../internal/host/health/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { systemdUnits } from "../../internal/host/systemd/mod.ts";
-import type { Cancel, Log } from "../../internal/ports/mod.ts";
 
 declare const self: Worker;
 

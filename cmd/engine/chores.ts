@@ -1,7 +1,8 @@
 /** Work that the engine leaves to a process of its own: the shared check, and the record of availability. */
+
+import { BUILT_IN_ALERT } from "../../internal/engine/node/mod.ts";
+import type { Log } from "../../internal/foundations/ports/mod.ts";
 import type { AgentHost } from "../../internal/host/agents/mod.ts";
-import { BUILT_IN_ALERT } from "../../internal/node/mod.ts";
-import type { Log } from "../../internal/ports/mod.ts";
 
 const TIMEOUT_MS = 60_000;
 /** The record is kept this long after the first new event. After a node has joined, it soon gets what it has missed. */

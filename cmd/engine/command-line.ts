@@ -1,5 +1,5 @@
 /** The command line of `pacemakerd`. */
-import { ExitCode, PACEMAKER_VERSION } from "../../internal/base/mod.ts";
+
 import type { ToolOutput } from "../../internal/command-support/crm/mod.ts";
 import {
   flagOption,
@@ -10,7 +10,8 @@ import {
   ToolError,
   type ToolInfo,
 } from "../../internal/command-support/crm/mod.ts";
-import { Element, Text } from "../../internal/xml/mod.ts";
+import { ExitCode, PACEMAKER_VERSION } from "../../internal/foundations/base/mod.ts";
+import { Element, Text } from "../../internal/foundations/xml/mod.ts";
 
 const FEATURE_SET = "3.20.0";
 const FEATURES = ["fencing", "systemd"];

@@ -4,11 +4,11 @@
  */
 
 import { existsSync } from "node:fs";
-import { DAEMON_FACILITY, printable, syslogFacility } from "../../internal/base/mod.ts";
-import type { ClusterEvent } from "../../internal/events/mod.ts";
+import { DAEMON_FACILITY, printable, syslogFacility } from "../../internal/foundations/base/mod.ts";
+import type { ClusterEvent } from "../../internal/foundations/events/mod.ts";
+import type { Log } from "../../internal/foundations/ports/mod.ts";
 import { syslog } from "../../internal/host/daemon/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
-import type { Log } from "../../internal/ports/mod.ts";
 
 const NOTICE = 5;
 const LONGEST_LINE = 1024;

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, uptime } from "node:os";
-import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
 import { storeCheck } from "../../internal/command-support/cluster/mod.ts";
 import {
   agentVariables,
@@ -10,6 +9,7 @@ import {
   serveToolQueries,
   stopOnSignals,
 } from "../../internal/command-support/daemon/mod.ts";
+import { PACEMAKER_VERSION } from "../../internal/foundations/base/mod.ts";
 import { fenceAgentInfo, forcedStarts } from "../../internal/host/agents/mod.ts";
 import { notifySupervisor, panic, restartAtStandstill } from "../../internal/host/daemon/mod.ts";
 import {

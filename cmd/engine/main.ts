@@ -8,7 +8,7 @@ import { withEngineOptions } from "./command-line.ts";
 export function main(argv: string[]): Promise<number> {
   return withEngineOptions(argv, async (options) => {
     if (isGiven(options, "shutdown")) return (await import("./shutdown.ts")).shutDownEngine();
-    const { START_STATE } = await import("../../internal/node/mod.ts");
+    const { START_STATE } = await import("../../internal/engine/node/mod.ts");
     const { asDaemon } = await import("../../internal/command-support/daemon/mod.ts");
     const { runEngine } = await import("./engine.ts");
     if (isGiven(options, "standby")) process.env[START_STATE] = "standby";

@@ -1,12 +1,12 @@
-import type { LocalTime } from "../../internal/base/mod.ts";
-import { localDate, propertiesAt } from "../../internal/cib/mod.ts";
 import { diskThread, openWorker } from "../../internal/command-support/daemon/mod.ts";
-import { record } from "../../internal/events/mod.ts";
+import type { LocalTime } from "../../internal/foundations/base/mod.ts";
+import { localDate, propertiesAt } from "../../internal/foundations/cib/mod.ts";
+import { record } from "../../internal/foundations/events/mod.ts";
+import type { Log } from "../../internal/foundations/ports/mod.ts";
+import { type Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { Thread } from "../../internal/host/daemon/mod.ts";
 import type { SchedulerPort } from "../../internal/host/engine/mod.ts";
 import { bzip2CopyOf, SchedulerInputs } from "../../internal/host/engine/mod.ts";
-import type { Log } from "../../internal/ports/mod.ts";
-import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { type CrmshHistory, isCrmshInstalled } from "./crmsh-history.ts";
 import type { ScheduleDone, ScheduleJob } from "./scheduler-worker.ts";
 

@@ -1,9 +1,5 @@
 /** The scheduler in a thread of its own: a large cluster must not keep the engine from its peers. */
 
-import type { LocalTime } from "../../internal/base/mod.ts";
-import { upgradeCib } from "../../internal/cib/mod.ts";
-import type { EventOf } from "../../internal/events/mod.ts";
-import { serveJobs } from "../../internal/host/daemon/mod.ts";
 import {
   concessionNotices,
   doubleRuns,
@@ -14,8 +10,12 @@ import {
   schedule,
   thresholdReached,
   type WorkingSet,
-} from "../../internal/scheduler/mod.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
+} from "../../internal/engine/scheduler/mod.ts";
+import type { LocalTime } from "../../internal/foundations/base/mod.ts";
+import { upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import type { EventOf } from "../../internal/foundations/events/mod.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
+import { serveJobs } from "../../internal/host/daemon/mod.ts";
 
 export interface ScheduleJob {
   cib: string;

@@ -1,9 +1,9 @@
-import { ExitCode, err } from "../../internal/base/mod.ts";
 import { openWorker } from "../../internal/command-support/daemon/mod.ts";
+import type { Found } from "../../internal/engine/node/mod.ts";
+import { ExitCode, err } from "../../internal/foundations/base/mod.ts";
+import { type Element, printXml } from "../../internal/foundations/xml/mod.ts";
 import { Thread } from "../../internal/host/daemon/mod.ts";
 import type { SearchPort } from "../../internal/host/engine/mod.ts";
-import type { Found } from "../../internal/node/mod.ts";
-import { type Element, printXml } from "../../internal/xml/mod.ts";
 import type { SearchJob } from "./search-worker.ts";
 
 /** Searches in their thread, which keeps its copy of the CIB for as long as that is the same. */

@@ -1,7 +1,8 @@
 /** Costly XPath in a thread of its own: monitors and the watchdog must not wait for a tool's query. */
+
+import { runSearch, type Search } from "../../internal/engine/node/mod.ts";
+import { Element, parseXml } from "../../internal/foundations/xml/mod.ts";
 import { serveJobs } from "../../internal/host/daemon/mod.ts";
-import { runSearch, type Search } from "../../internal/node/mod.ts";
-import { Element, parseXml } from "../../internal/xml/mod.ts";
 
 export interface SearchJob {
   /** Null: that of the job before. */

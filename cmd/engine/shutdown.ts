@@ -1,8 +1,8 @@
-import { ExitCode } from "../../internal/base/mod.ts";
 import { errOut } from "../../internal/command-support/program/mod.ts";
+import type { LocalFailure } from "../../internal/engine/node/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import { clock } from "../../internal/host/os/mod.ts";
-import type { LocalFailure } from "../../internal/node/mod.ts";
 
 /** As long as the original waits, and as the unit's TimeoutStopSec. */
 const WAIT_MS = 30 * 60_000;

@@ -5,7 +5,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { z } from "zod";
-import { Limits } from "../../internal/base/mod.ts";
+import type { EngineStandIn } from "../../internal/administration/pcs/mod.ts";
 import { standIn } from "../../internal/command-support/crm/mod.ts";
 import {
   capturing,
@@ -16,11 +16,11 @@ import {
   type WarmQuery,
   ZONE_VARIABLES,
 } from "../../internal/command-support/program/mod.ts";
+import { type CibReply, needsRing } from "../../internal/engine/node/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { forgetZone, Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { type CibReply, needsRing } from "../../internal/node/mod.ts";
-import type { EngineStandIn } from "../../internal/pcs/mod.ts";
 import { commands } from "../commands.ts";
 
 const QUERY = z.object({

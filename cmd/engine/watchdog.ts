@@ -1,5 +1,12 @@
 import { existsSync, readdirSync } from "node:fs";
-import { parseDurationMs } from "../../internal/base/mod.ts";
+import {
+  namedWatchdog,
+  type SbdVariables,
+  splitDevices,
+  type WatchdogProof,
+} from "../../internal/engine/sbd/mod.ts";
+import { parseDurationMs } from "../../internal/foundations/base/mod.ts";
+import type { Log } from "../../internal/foundations/ports/mod.ts";
 import { spawn } from "../../internal/host/agents/mod.ts";
 import { stayResident, WatchdogDevice } from "../../internal/host/daemon/mod.ts";
 import type { EngineWatchdog } from "../../internal/host/engine/mod.ts";
@@ -11,13 +18,6 @@ import {
   WatcherLink,
   watchdogProof,
 } from "../../internal/host/sbd/mod.ts";
-import type { Log } from "../../internal/ports/mod.ts";
-import {
-  namedWatchdog,
-  type SbdVariables,
-  splitDevices,
-  type WatchdogProof,
-} from "../../internal/sbd/mod.ts";
 
 /** Seconds, when SBD_WATCHDOG_TIMEOUT does not say. */
 const TIMEOUT = "5";

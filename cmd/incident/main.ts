@@ -1,4 +1,3 @@
-import { printable } from "../../internal/base/mod.ts";
 import {
   allParts,
   engineName,
@@ -18,7 +17,8 @@ import {
   printJson,
 } from "../../internal/command-support/program/mod.ts";
 import { lastLines } from "../../internal/command-support/service-output/mod.ts";
-import { say } from "../../internal/messages/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import { say } from "../../internal/foundations/messages/mod.ts";
 import {
   changeHistory,
   eventLines,
@@ -26,7 +26,7 @@ import {
   stamp,
   timelineFactsOf,
   timelineOf,
-} from "../../internal/timeline/mod.ts";
+} from "../../internal/reports/timeline/mod.ts";
 import { replay } from "./replay.ts";
 
 /** Every verb accepts all of these, as it always has. Each explains those that it uses. */
@@ -53,7 +53,7 @@ export const main = ownCommand({
         hours: { type: "string", valueHint: "N", description: "how far back (24)" },
         ...JSON_OPTION,
       },
-      document: async () => (await import("../../internal/status/mod.ts")).Timeline,
+      document: async () => (await import("../../internal/reports/status/mod.ts")).Timeline,
       run: showTimeline,
     }),
     changes: form({
@@ -87,7 +87,7 @@ out to limit the size.`,
 with what was done.`,
       options: { ...ACCEPTED, ...BRIEF, ...JSON_OPTION },
       document: async (z) => {
-        const { Timeline } = await import("../../internal/status/mod.ts");
+        const { Timeline } = await import("../../internal/reports/status/mod.ts");
         return Timeline.extend({
           missing: z.array(z.object({ node: z.string(), why: z.string() })),
         });

@@ -7,7 +7,7 @@ import {
   timelineFactsOf,
   timelineOf,
   wasNotBegun,
-} from "../../internal/timeline/mod.ts";
+} from "../../internal/reports/timeline/mod.ts";
 
 /**
  * The whole story as lines, or with `brief` its outages alone. `same` is false when some transition

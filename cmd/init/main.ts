@@ -1,6 +1,17 @@
 /** `muster init`: examines the machines, runs the pcs commands, and ends with `muster check`. */
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import {
+  type Attempt,
+  attemptOf,
+  fencingNotes,
+  setupOf,
+  startOf,
+  stepsOf,
+  UNPROVEN_NOTE,
+  wishProblems,
+} from "../../internal/administration/init/mod.ts";
+import type { PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   confirm,
@@ -22,17 +33,6 @@ import {
 } from "../../internal/command-support/setup/mod.ts";
 import { writeAtomic } from "../../internal/host/files/mod.ts";
 import { rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
-import {
-  type Attempt,
-  attemptOf,
-  fencingNotes,
-  setupOf,
-  startOf,
-  stepsOf,
-  UNPROVEN_NOTE,
-  wishProblems,
-} from "../../internal/init/mod.ts";
-import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
 import { timeWatchdogs } from "./watchdogs.ts";
 import { OPTIONS, readWishes } from "./wishes.ts";
 

@@ -1,10 +1,10 @@
 /** Reads the command line of `muster init`, and asks at a terminal for what it lacks. */
 
 import { isIP } from "node:net";
+import type { Fencing, Wishes } from "../../internal/administration/init/mod.ts";
 import { type Given, JOB_OPTIONS, UsageError } from "../../internal/command-support/program/mod.ts";
 import { machineOf, PASSWORD_OPTION } from "../../internal/command-support/setup/mod.ts";
-import type { Fencing, Wishes } from "../../internal/init/mod.ts";
-import { devicesProblem } from "../../internal/sbd/mod.ts";
+import { devicesProblem } from "../../internal/engine/sbd/mod.ts";
 
 export const OPTIONS = {
   name: {

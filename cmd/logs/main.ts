@@ -1,5 +1,3 @@
-import { Limits, printable } from "../../internal/base/mod.ts";
-import { serviceNamed } from "../../internal/cib/mod.ts";
 import { liveSource } from "../../internal/command-support/check/mod.ts";
 import { now } from "../../internal/command-support/cluster/mod.ts";
 import {
@@ -18,9 +16,11 @@ import {
   isAdministrator,
   lineText,
 } from "../../internal/command-support/service-output/mod.ts";
-import { primitivesNamed } from "../../internal/forecast/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import type { ServiceOutput } from "../../internal/status/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { Limits, printable } from "../../internal/foundations/base/mod.ts";
+import { serviceNamed } from "../../internal/foundations/cib/mod.ts";
+import { primitivesNamed } from "../../internal/reports/forecast/mod.ts";
+import type { ServiceOutput } from "../../internal/reports/status/mod.ts";
 
 const OPTIONS = {
   follow: {

@@ -5,9 +5,9 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtinAgents } from "../../agents/mod.ts";
-import { VERSION } from "../../internal/base/mod.ts";
-import type { Noun } from "../../internal/pcs/mod.ts";
-import { nouns, PCS_OPTIONS } from "../../internal/pcs/mod.ts";
+import type { Noun } from "../../internal/administration/pcs/mod.ts";
+import { nouns, PCS_OPTIONS } from "../../internal/administration/pcs/mod.ts";
+import { VERSION } from "../../internal/foundations/base/mod.ts";
 import { commands } from "../commands.ts";
 import { bashAsking, bashOptions, zshAsking, zshOptions } from "./completion.ts";
 import { type Help, readHelp } from "./help-text.ts";

@@ -1,4 +1,4 @@
-import { type Element, parseXml } from "../../internal/xml/mod.ts";
+import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
 import { escapeRoff, page, SEE_ALSO } from "./roff.ts";
 
 export interface DescribedThing {

@@ -1,5 +1,5 @@
-import type { Noun } from "../../internal/pcs/mod.ts";
-import { usageEntries } from "../../internal/pcs/mod.ts";
+import type { Noun } from "../../internal/administration/pcs/mod.ts";
+import { usageEntries } from "../../internal/administration/pcs/mod.ts";
 import type { Help, HelpOption } from "./help-text.ts";
 
 /** Manual pages of programs for administrators. */

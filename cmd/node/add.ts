@@ -1,7 +1,14 @@
 /** `muster node add`: examines a blank machine as `muster init` does, and makes it a node of the running cluster. */
 
-import { shell, votesNeeded } from "../../internal/base/mod.ts";
-import { propertiesAt } from "../../internal/cib/mod.ts";
+import {
+  type Problem,
+  type Step,
+  startStep,
+  stepLine,
+  UNPROVEN_NOTE,
+  type Wishes,
+} from "../../internal/administration/init/mod.ts";
+import { explainFailure, type PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   form,
@@ -26,18 +33,11 @@ import {
   fencesItself,
   readConfiguration,
   supposedWatchdog,
-} from "../../internal/fencer/mod.ts";
-import {
-  type Problem,
-  type Step,
-  startStep,
-  stepLine,
-  UNPROVEN_NOTE,
-  type Wishes,
-} from "../../internal/init/mod.ts";
-import { explainFailure, type PcsEnvironment } from "../../internal/pcs/mod.ts";
-import { neededSyncMs } from "../../internal/qdevice/mod.ts";
-import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
+} from "../../internal/engine/fencer/mod.ts";
+import { DEFAULT_WATCHDOG } from "../../internal/engine/sbd/mod.ts";
+import { shell, votesNeeded } from "../../internal/foundations/base/mod.ts";
+import { propertiesAt } from "../../internal/foundations/cib/mod.ts";
+import { neededSyncMs } from "../../internal/ring/qdevice/mod.ts";
 import { type Members, readMembers, survivalWith } from "./members.ts";
 
 const OPTIONS = {

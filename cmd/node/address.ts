@@ -1,4 +1,7 @@
 /** `muster node address`: a node gets other addresses, and keeps its id, attributes and constraints. */
+
+import { MachineReport, PORTS } from "../../internal/administration/init/mod.ts";
+import { explainFailure, moveNode } from "../../internal/administration/pcs/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   errOut,
@@ -9,9 +12,7 @@ import {
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
 import { machineOf, refuse, runJob } from "../../internal/command-support/setup/mod.ts";
-import { MachineReport, PORTS } from "../../internal/init/mod.ts";
-import { explainFailure, moveNode } from "../../internal/pcs/mod.ts";
-import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
+import { DEFAULT_WATCHDOG } from "../../internal/engine/sbd/mod.ts";
 import { readMembers, survivalWith, takingOut } from "./members.ts";
 
 export const address = form({

@@ -1,6 +1,17 @@
 /** `muster node can-stop` and `muster node recovered`. */
 
-import { printable } from "../../internal/base/mod.ts";
+import {
+  doubtsOf,
+  firstOf,
+  Health,
+  healthOf,
+  lostSince,
+  NO_CLUSTER,
+  objections,
+  type Snapshot,
+  unknownAmong,
+  untilChecked,
+} from "../../internal/administration/work/mod.ts";
 import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
@@ -17,18 +28,7 @@ import {
   waitOption,
   writeUserFile,
 } from "../../internal/command-support/program/mod.ts";
-import {
-  doubtsOf,
-  firstOf,
-  Health,
-  healthOf,
-  lostSince,
-  NO_CLUSTER,
-  objections,
-  type Snapshot,
-  unknownAmong,
-  untilChecked,
-} from "../../internal/work/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
 
 const OPTIONS = {
   ...waitOption("900", "wait this long for the answer to become yes (0; without a number, 900)"),

@@ -1,17 +1,17 @@
 /** What `muster node add`, `remove` and `address` read of the cluster that they change. */
 import { lookup } from "node:dns/promises";
+import { type Fencing, survivalNote, type Wishes } from "../../internal/administration/init/mod.ts";
+import { isUp, type Snapshot, type Step } from "../../internal/administration/work/mod.ts";
 import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
 import { UsageError } from "../../internal/command-support/program/mod.ts";
 import { runningCluster } from "../../internal/command-support/setup/mod.ts";
+import { splitDevices } from "../../internal/engine/sbd/mod.ts";
 import {
   type CorosyncConfig,
   type TotemTimers,
   timersIn,
-} from "../../internal/corosync-conf/mod.ts";
+} from "../../internal/foundations/corosync-conf/mod.ts";
 import { Paths, readDefaults } from "../../internal/host/os/mod.ts";
-import { type Fencing, survivalNote, type Wishes } from "../../internal/init/mod.ts";
-import { splitDevices } from "../../internal/sbd/mod.ts";
-import { isUp, type Snapshot, type Step } from "../../internal/work/mod.ts";
 
 type Machine = Wishes["nodes"][number];
 

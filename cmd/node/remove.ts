@@ -1,4 +1,11 @@
 /** `muster node remove`: takes a node out of the running cluster, and gives a remaining pair its arbitrator. */
+
+import {
+  arbitratorSteps,
+  type Step,
+  stepLine,
+  type Wishes,
+} from "../../internal/administration/init/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   form,
@@ -15,7 +22,6 @@ import {
   runSteps,
   surveyNewcomers,
 } from "../../internal/command-support/setup/mod.ts";
-import { arbitratorSteps, type Step, stepLine, type Wishes } from "../../internal/init/mod.ts";
 import { readMembers, survivalWith, takingOut } from "./members.ts";
 
 const OPTIONS = {

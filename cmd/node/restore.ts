@@ -1,6 +1,6 @@
+import { restoreNode } from "../../internal/administration/pcs/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { errOut, form, out, STEP_OPTIONS } from "../../internal/command-support/program/mod.ts";
-import { restoreNode } from "../../internal/pcs/mod.ts";
 
 export const restore = form({
   args: "NODE",

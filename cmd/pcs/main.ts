@@ -1,18 +1,18 @@
-import { remoteRefusal } from "../../internal/command-support/crm/mod.ts";
-import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { errOut, out } from "../../internal/command-support/program/mod.ts";
-import { readDefaults } from "../../internal/host/os/mod.ts";
 import {
   type Output,
   type PcsEnvironment,
   readCommandLine,
   runPcs,
-} from "../../internal/pcs/mod.ts";
+} from "../../internal/administration/pcs/mod.ts";
+import { remoteRefusal } from "../../internal/command-support/crm/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { readDefaults } from "../../internal/host/os/mod.ts";
 
 /** `pcs`: one command on a CIB file, a corosync.conf or the running cluster. */
 export async function main(argv: string[]): Promise<number> {
   if (process.env["PCS_AUTO_COMPLETE"] !== undefined) {
-    const { completionAnswer } = await import("../../internal/pcs/mod.ts");
+    const { completionAnswer } = await import("../../internal/administration/pcs/mod.ts");
     const answer = await completionAnswer((name) => process.env[name] ?? null);
     if (answer !== null) {
       out(answer);

@@ -1,8 +1,6 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { createSecureContext, type SecureContext } from "node:tls";
-import { capabilities, isPair } from "../../internal/api/mod.ts";
-import { PCS_VERSION, settingsText } from "../../internal/base/mod.ts";
 import {
   FOLDER,
   listenForScrapes,
@@ -12,6 +10,8 @@ import {
   readSettings,
 } from "../../internal/command-support/pcsd/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { PCS_VERSION, settingsText } from "../../internal/foundations/base/mod.ts";
+import { capabilities, isPair } from "../../internal/frontends/api/mod.ts";
 import { keepHeapSmall, notifySupervisor } from "../../internal/host/daemon/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";

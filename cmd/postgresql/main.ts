@@ -1,8 +1,9 @@
-/** ocf:muster:postgresql. The agent itself is `internal/postgresql`. */
-import { Ocf } from "../../internal/base/mod.ts";
+/** ocf:muster:postgresql. The agent itself is `internal/engine/postgresql`. */
+
 import { errOut } from "../../internal/command-support/program/mod.ts";
+import { Failure, isAction, messageOf, perform } from "../../internal/engine/postgresql/mod.ts";
+import { Ocf } from "../../internal/foundations/base/mod.ts";
 import { readInstance } from "../../internal/host/postgresql/mod.ts";
-import { Failure, isAction, messageOf, perform } from "../../internal/postgresql/mod.ts";
 
 export async function main([action = ""]: string[]): Promise<number> {
   if (!isAction(action)) {

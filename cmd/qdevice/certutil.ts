@@ -1,6 +1,5 @@
 /** corosync-qnetd-certutil and corosync-qdevice-net-certutil. Callers parse the lines "… stored in PATH". */
 
-import { Limits } from "../../internal/base/mod.ts";
 import {
   errOut,
   fileErrorText,
@@ -8,6 +7,7 @@ import {
   readStdinBytes,
   readUserFile,
 } from "../../internal/command-support/program/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
 import {
   acceptCertificate,
@@ -20,7 +20,7 @@ import {
   requestCertificate,
   signClusterRequest,
 } from "../../internal/host/qdevice/mod.ts";
-import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/qdevice/mod.ts";
+import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/ring/qdevice/mod.ts";
 import { readOptions } from "./options.ts";
 
 const DER_SEQUENCE = 0x30;

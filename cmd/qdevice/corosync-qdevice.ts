@@ -1,13 +1,15 @@
 /** The daemon that casts the arbitrator's vote on a cluster node. */
 
-import { err, Limits, type Result } from "../../internal/base/mod.ts";
 import { errOut, readStdin } from "../../internal/command-support/program/mod.ts";
+import { IDLE_NOTE } from "../../internal/engine/node/mod.ts";
+import { err, Limits, type Result } from "../../internal/foundations/base/mod.ts";
 import {
   type DeviceSettings,
   parseConf,
   readConfUnresolved,
   readDeviceSettings,
-} from "../../internal/corosync-conf/mod.ts";
+} from "../../internal/foundations/corosync-conf/mod.ts";
+import type { Cancel, Log } from "../../internal/foundations/ports/mod.ts";
 import { spawn } from "../../internal/host/agents/mod.ts";
 import { EngineJournal } from "../../internal/host/engine/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
@@ -18,8 +20,7 @@ import {
   type RingLink,
   registerWithRing,
 } from "../../internal/host/qdevice/mod.ts";
-import { IDLE_NOTE } from "../../internal/node/mod.ts";
-import type { Cancel, Log } from "../../internal/ports/mod.ts";
+import { CutList } from "../../internal/host/ring-daemon/mod.ts";
 import {
   type ClientPorts,
   Connection,
@@ -27,8 +28,7 @@ import {
   DeviceClient,
   NODE_CERTIFICATES,
   type ProtocolError,
-} from "../../internal/qdevice/mod.ts";
-import { CutList } from "../../internal/ring/mod.ts";
+} from "../../internal/ring/qdevice/mod.ts";
 import { withCuts } from "./cut.ts";
 import { patientClock, runDaemon, type Service } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";

@@ -1,9 +1,10 @@
 /** The arbitrator: the daemon that gives clusters a third vote, on a machine outside them. */
 
 import { createServer } from "node:net";
-import { err, Limits, ok, type Result } from "../../internal/base/mod.ts";
 import { out } from "../../internal/command-support/program/mod.ts";
-import { QNETD_PORT } from "../../internal/corosync-conf/mod.ts";
+import { err, Limits, ok, type Result } from "../../internal/foundations/base/mod.ts";
+import { QNETD_PORT } from "../../internal/foundations/corosync-conf/mod.ts";
+import type { Log } from "../../internal/foundations/ports/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
 import {
   CertificateStore,
@@ -11,14 +12,13 @@ import {
   serverHandshake,
 } from "../../internal/host/qdevice/mod.ts";
 import { anyAddress } from "../../internal/host/sockets/mod.ts";
-import type { Log } from "../../internal/ports/mod.ts";
 import {
   ARBITRATOR_CERTIFICATES,
   Arbitrator,
   type ArbitratorOptions,
   type ArbitratorStatus,
   type TlsMode,
-} from "../../internal/qdevice/mod.ts";
+} from "../../internal/ring/qdevice/mod.ts";
 import { patientClock, runDaemon, type Service } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";
 

@@ -1,5 +1,5 @@
-import type { ConnectionPorts, Stream } from "../../internal/qdevice/mod.ts";
-import type { CutList } from "../../internal/ring/mod.ts";
+import type { CutList } from "../../internal/host/ring-daemon/mod.ts";
+import type { ConnectionPorts, Stream } from "../../internal/ring/qdevice/mod.ts";
 
 const RETRY_MS = 50;
 

@@ -2,10 +2,10 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { startInBackground } from "../../internal/command-support/corosync/mod.ts";
 import { errOut } from "../../internal/command-support/program/mod.ts";
+import type { Clock, Log } from "../../internal/foundations/ports/mod.ts";
 import { type DaemonLog, notifySupervisor, openLog } from "../../internal/host/daemon/mod.ts";
 import { clock, underRoot } from "../../internal/host/os/mod.ts";
 import { askControl, serveControl } from "../../internal/host/qdevice/mod.ts";
-import type { Clock, Log } from "../../internal/ports/mod.ts";
 
 export type DaemonName = "corosync-qdevice" | "corosync-qnetd";
 

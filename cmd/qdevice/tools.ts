@@ -1,6 +1,7 @@
 /** corosync-qdevice-tool and corosync-qnetd-tool: the status of each daemon, and its shutdown. */
-import { err, ok, type Result } from "../../internal/base/mod.ts";
+
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
 import { errnoText, localZone } from "../../internal/host/os/mod.ts";
 import { askControl } from "../../internal/host/qdevice/mod.ts";
 import {
@@ -8,7 +9,7 @@ import {
   type ClientStatus,
   clientStatusText,
   clusterText,
-} from "../../internal/qdevice/mod.ts";
+} from "../../internal/ring/qdevice/mod.ts";
 import type { QnetdStatus } from "./corosync-qnetd.ts";
 import { type DaemonName, socketOf } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";

@@ -1,5 +1,5 @@
 import { XMLParser } from "fast-xml-parser";
-import { Limits } from "../../internal/base/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 
 /** Attributes are `@name`, always text; children are lists, so that one looks like many. */
 export function cibJson(xml: string): object {

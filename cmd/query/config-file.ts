@@ -1,8 +1,5 @@
 /** Export and apply for the API. */
-import { err, ok } from "../../internal/base/mod.ts";
-import { readCibText, required } from "../../internal/command-support/cluster/mod.ts";
-import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
-import { takeUnsaved, withClock } from "../../internal/command-support/program/mod.ts";
+
 import {
   applyPlan,
   exportCluster,
@@ -10,8 +7,12 @@ import {
   messageText,
   OUTDATED,
   planFile,
-} from "../../internal/config-file/mod.ts";
-import { Problem, type Questions } from "../../internal/status/mod.ts";
+} from "../../internal/administration/config-file/mod.ts";
+import { readCibText, required } from "../../internal/command-support/cluster/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { takeUnsaved, withClock } from "../../internal/command-support/program/mod.ts";
+import { err, ok } from "../../internal/foundations/base/mod.ts";
+import { Problem, type Questions } from "../../internal/reports/status/mod.ts";
 import { confined } from "./confined.ts";
 
 const STATUS: Record<Failure["kind"], number> = { outdated: 409, denied: 403, failed: 422 };

@@ -1,6 +1,6 @@
-import { err, ok, type Result } from "../../internal/base/mod.ts";
+import type { AgentCatalog, PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
 import { callersReadAccess } from "../../internal/command-support/cluster/mod.ts";
-import type { AgentCatalog, PcsEnvironment } from "../../internal/pcs/mod.ts";
+import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
 
 const NO_FILES = "A request through the API may not refer to a file on the node";
 

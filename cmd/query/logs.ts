@@ -3,7 +3,6 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../internal/base/mod.ts";
 import { callersReadAccess } from "../../internal/command-support/cluster/mod.ts";
 import type { Missing, Part } from "../../internal/command-support/incident/mod.ts";
 import {
@@ -17,9 +16,10 @@ import {
 } from "../../internal/command-support/incident/mod.ts";
 import { requireSandbox, type Sandbox } from "../../internal/command-support/sandbox/mod.ts";
 import { agentLines, askOutput } from "../../internal/command-support/service-output/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
-import { type LogExcerpt, Problem, type Questions } from "../../internal/status/mod.ts";
-import { linesOf } from "../../internal/timeline/mod.ts";
+import { type LogExcerpt, Problem, type Questions } from "../../internal/reports/status/mod.ts";
+import { linesOf } from "../../internal/reports/timeline/mod.ts";
 
 /** A sandbox's nodes have no pcsd to ask. */
 function ownSandbox(): Sandbox | null {

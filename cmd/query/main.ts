@@ -1,4 +1,3 @@
-import { Limits } from "../../internal/base/mod.ts";
 import {
   readCib,
   readCibText,
@@ -7,7 +6,8 @@ import {
 } from "../../internal/command-support/cluster/mod.ts";
 import { errOut, out, readStdin } from "../../internal/command-support/program/mod.ts";
 import { overviews } from "../../internal/command-support/status/mod.ts";
-import { Problem, type Questions, selectHistory } from "../../internal/status/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
+import { Problem, type Questions, selectHistory } from "../../internal/reports/status/mod.ts";
 
 const USAGE = `Usage: muster look QUESTION
 

@@ -1,9 +1,14 @@
+import {
+  type Output,
+  predictPcs,
+  readCommandLine,
+  runPcs,
+} from "../../internal/administration/pcs/mod.ts";
 import { lastFindings, PATIENT } from "../../internal/command-support/cluster/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { takeQuorumWarning, takeUnsaved } from "../../internal/command-support/program/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
-import { type Output, predictPcs, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { absent, type Outcome, type PcsCall, Problem } from "../../internal/status/mod.ts";
+import { absent, type Outcome, type PcsCall, Problem } from "../../internal/reports/status/mod.ts";
 import { confined } from "./confined.ts";
 
 const IDLE_MS = 1_000;
@@ -28,7 +33,7 @@ export async function pcs({ argv, dryRun, files, hideSecrets }: PcsCall): Promis
   // Only the page hides secrets, and it shows a change as `muster diff` does.
   if (hideSecrets !== undefined)
     env.describeChange = async (before, after) =>
-      (await import("../../internal/config-file/mod.ts")).differenceLines(
+      (await import("../../internal/administration/config-file/mod.ts")).differenceLines(
         before,
         after,
         env.agents,

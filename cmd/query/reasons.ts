@@ -1,3 +1,4 @@
+import { missingQuorum, quorumText, whatIf } from "../../internal/administration/pcs/mod.ts";
 import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
 import {
   now,
@@ -8,10 +9,15 @@ import {
 } from "../../internal/command-support/cluster/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../internal/command-support/pcs/mod.ts";
-import { explainResource, fromPartialView } from "../../internal/explain/mod.ts";
-import { ClusterCopy, forecastOf, type Timers, timersOf } from "../../internal/forecast/mod.ts";
-import { missingQuorum, quorumText, whatIf } from "../../internal/pcs/mod.ts";
-import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
+import { schedule, unpackStatus, type WorkingSet } from "../../internal/engine/scheduler/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { explainResource, fromPartialView } from "../../internal/reports/explain/mod.ts";
+import {
+  ClusterCopy,
+  forecastOf,
+  type Timers,
+  timersOf,
+} from "../../internal/reports/forecast/mod.ts";
 import {
   addressesOnLink,
   type Explanation,
@@ -27,8 +33,7 @@ import {
   spareLinks,
   stranded,
   unknownName,
-} from "../../internal/status/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/status/mod.ts";
 
 export async function explain(id: string): Promise<Explanation[]> {
   const { working } = schedule(required(await readCib()), {

@@ -1,13 +1,14 @@
 /** Keeps the configuration's secrets out of what pcs prints for the page. */
-import { CibFailures, upgradeCib } from "../../internal/cib/mod.ts";
+
+import type { AgentCatalog, EngineStandIn } from "../../internal/administration/pcs/mod.ts";
 import { now } from "../../internal/command-support/cluster/mod.ts";
 import { standIn } from "../../internal/command-support/crm/mod.ts";
+import type { CibCall, LocalAnswer } from "../../internal/engine/node/mod.ts";
+import { carryDigests } from "../../internal/engine/scheduler/mod.ts";
+import { CibFailures, upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import { HIDDEN, hideSecrets } from "../../internal/foundations/secrets/mod.ts";
+import { type Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
-import type { CibCall, LocalAnswer } from "../../internal/node/mod.ts";
-import type { AgentCatalog, EngineStandIn } from "../../internal/pcs/mod.ts";
-import { carryDigests } from "../../internal/scheduler/mod.ts";
-import { HIDDEN, hideSecrets } from "../../internal/secrets/mod.ts";
-import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 
 /**
  * While `command` runs, pcs and its tools get a CIB without secrets from the engine, so no output

@@ -1,21 +1,26 @@
 /** What the page's forms and its views of the configuration are made from. */
-import { upgradeCib } from "../../internal/cib/mod.ts";
-import { readCibText, required } from "../../internal/command-support/cluster/mod.ts";
-import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+
 import {
   describeAgent,
   describeConfiguration,
   describeProperties,
-} from "../../internal/config-file/mod.ts";
-import { agentTypes, type PcsEnvironment, standardProviders } from "../../internal/pcs/mod.ts";
+} from "../../internal/administration/config-file/mod.ts";
+import {
+  agentTypes,
+  type PcsEnvironment,
+  standardProviders,
+} from "../../internal/administration/pcs/mod.ts";
+import { readCibText, required } from "../../internal/command-support/cluster/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
 import {
   type AgentDescription,
   absent,
   type Configuration,
   type ParameterDescription,
   Problem,
-} from "../../internal/status/mod.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/status/mod.ts";
 import { confined } from "./confined.ts";
 
 function environment(): PcsEnvironment {

@@ -1,14 +1,14 @@
-import { Limits } from "../../internal/base/mod.ts";
 import {
   callersReadAccess,
   readCib,
   required,
 } from "../../internal/command-support/cluster/mod.ts";
 import { runTool } from "../../internal/command-support/pcs/mod.ts";
-import { type Code, english, type Message, say } from "../../internal/messages/mod.ts";
-import { Problem, type Timeline } from "../../internal/status/mod.ts";
-import type { Timeline as Recorded } from "../../internal/timeline/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
+import { type Code, english, type Message, say } from "../../internal/foundations/messages/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { Problem, type Timeline } from "../../internal/reports/status/mod.ts";
+import type { Timeline as Recorded } from "../../internal/reports/timeline/mod.ts";
 
 /** The messages that name only nodes. */
 const ABOUT_NODES: Code[] = [

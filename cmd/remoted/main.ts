@@ -10,12 +10,12 @@ import {
   stopOnSignals,
 } from "../../internal/command-support/daemon/mod.ts";
 import { errOut } from "../../internal/command-support/program/mod.ts";
+import type { RemotedOptions } from "../../internal/engine/node/mod.ts";
 import { notifySupervisor } from "../../internal/host/daemon/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { RemotedHost, readCredentials } from "../../internal/host/remote/mod.ts";
 import { clusterReportFile, settleWatchdogOwner } from "../../internal/host/sbd/mod.ts";
 import { anyAddress } from "../../internal/host/sockets/mod.ts";
-import type { RemotedOptions } from "../../internal/node/mod.ts";
 import { firstProcessDuty, runAsInit, takeContainerVariables } from "./first-process.ts";
 
 const DEFAULT_PORT = 3121;

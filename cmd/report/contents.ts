@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import type { ArchiveEntry } from "../../internal/administration/pcs/mod.ts";
 import {
   allParts,
   collectPart,
@@ -15,17 +16,16 @@ import {
   saveIncident,
 } from "../../internal/command-support/incident/mod.ts";
 import { fileErrorText, readUserFile } from "../../internal/command-support/program/mod.ts";
+import { withFreeText } from "../../internal/foundations/messages/mod.ts";
+import { HIDDEN, Sought, VALUE } from "../../internal/foundations/secrets/mod.ts";
+import { parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { withFreeText } from "../../internal/messages/mod.ts";
-import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
-import { HIDDEN, Sought, VALUE } from "../../internal/secrets/mod.ts";
 import {
   eventLines,
   outageLines,
   timelineFactsOf,
   timelineOf,
-} from "../../internal/timeline/mod.ts";
-import { parseXml, printXml } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/timeline/mod.ts";
 
 export interface ReportRequest extends Period {
   singleNode: boolean;

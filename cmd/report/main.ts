@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
-import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
+import type { ArchiveEntry } from "../../internal/administration/pcs/mod.ts";
 import {
   flagOption,
   isGiven,
@@ -16,8 +16,8 @@ import {
 import { IncidentError } from "../../internal/command-support/incident/mod.ts";
 import { archive } from "../../internal/command-support/pcs/mod.ts";
 import { fileErrorText } from "../../internal/command-support/program/mod.ts";
+import { PACEMAKER_VERSION } from "../../internal/foundations/base/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
-import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
 import { type ReportRequest, reportContents } from "./contents.ts";
 
 const FAILED = 1;

@@ -1,6 +1,6 @@
-import { COROSYNC_VERSION, err } from "../../internal/base/mod.ts";
 import { ask, getopt, startInBackground } from "../../internal/command-support/corosync/mod.ts";
 import { errOut, fileErrorText, out } from "../../internal/command-support/program/mod.ts";
+import { COROSYNC_VERSION, err } from "../../internal/foundations/base/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import {
   availableModels,
@@ -12,7 +12,7 @@ import {
   RingExit,
   RingLog,
   runRing,
-} from "../../internal/ring/mod.ts";
+} from "../../internal/host/ring-daemon/mod.ts";
 
 const USAGE = `usage:
         -c     : Corosync config file path.

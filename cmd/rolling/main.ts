@@ -1,4 +1,23 @@
-import { printable } from "../../internal/base/mod.ts";
+import {
+  cancelled,
+  isActive,
+  planOf,
+  progressLine,
+  type Run,
+  readRun,
+  resumed,
+  Settings,
+  summaryLines,
+  writeRun,
+} from "../../internal/administration/rolling/mod.ts";
+import {
+  firstOf,
+  isUp,
+  NO_CLUSTER,
+  objections,
+  POLL_MS,
+  type Snapshot,
+} from "../../internal/administration/work/mod.ts";
 import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { edit, look } from "../../internal/command-support/cluster/mod.ts";
 import { askPcsd } from "../../internal/command-support/peers/mod.ts";
@@ -16,27 +35,8 @@ import {
   UsageError,
   waitOption,
 } from "../../internal/command-support/program/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
-import {
-  cancelled,
-  isActive,
-  planOf,
-  progressLine,
-  type Run,
-  readRun,
-  resumed,
-  Settings,
-  summaryLines,
-  writeRun,
-} from "../../internal/rolling/mod.ts";
-import {
-  firstOf,
-  isUp,
-  NO_CLUSTER,
-  objections,
-  POLL_MS,
-  type Snapshot,
-} from "../../internal/work/mod.ts";
 
 const WAIT_S = "900";
 

@@ -13,7 +13,7 @@ import {
   requestCertificate,
   signClusterRequest,
 } from "../../internal/host/qdevice/mod.ts";
-import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/qdevice/mod.ts";
+import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/ring/qdevice/mod.ts";
 
 /** What `pcs qdevice setup` and `pcs quorum device add` do on real machines. */
 export async function makeCertificates(sandbox: Sandbox, arbitrator: SandboxNode): Promise<void> {

@@ -1,5 +1,4 @@
 import { resolve } from "node:path";
-import { unhidden } from "../../internal/base/mod.ts";
 import {
   addToResult,
   errOut,
@@ -34,6 +33,7 @@ import {
   signalDaemons,
   stopNode,
 } from "../../internal/command-support/sandbox/mod.ts";
+import { unhidden } from "../../internal/foundations/base/mod.ts";
 import { down } from "./down.ts";
 import { pageLink } from "./page.ts";
 import { supervise } from "./supervise.ts";

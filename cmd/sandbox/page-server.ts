@@ -1,6 +1,5 @@
 import { existsSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
-import { type PcsdWorld, sandboxApp } from "../../internal/api/mod.ts";
 import {
   follow,
   HttpServer,
@@ -15,6 +14,7 @@ import {
   nodeEnvironment,
   writePidFile,
 } from "../../internal/command-support/sandbox/mod.ts";
+import { type PcsdWorld, sandboxApp } from "../../internal/frontends/api/mod.ts";
 import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { pagePath, redeemTicket } from "./page.ts";
 

@@ -1,6 +1,5 @@
 import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
-import { ExitCode } from "../../internal/base/mod.ts";
 import {
   executable,
   killNodes,
@@ -14,7 +13,8 @@ import {
   STOP_TIMEOUT_MS,
   writePidFile,
 } from "../../internal/command-support/sandbox/mod.ts";
-import { RingExit } from "../../internal/ring/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { RingExit } from "../../internal/host/ring-daemon/mod.ts";
 
 /** A daemon that keeps dying is started again ever more slowly. */
 const RESTART_DELAY_MS = { first: 50, most: 5_000, quietAfter: 10_000 };

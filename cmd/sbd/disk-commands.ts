@@ -1,6 +1,5 @@
 /** The commands of `sbd` that work on disks. Each resolves to whether it succeeded. */
 import { randomUUID } from "node:crypto";
-import { printable } from "../../internal/base/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import {
   allocate,
@@ -15,7 +14,8 @@ import {
   readSlots,
   type Slot,
   timeoutsProblem,
-} from "../../internal/sbd/mod.ts";
+} from "../../internal/engine/sbd/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
 import { onEachDisk, sendMessage } from "./disks.ts";
 import type { SbdOptions } from "./options.ts";
 

@@ -1,14 +1,15 @@
 /** Runs the operations of the sbd module on real disks, for the command and the fence agents. */
-import type { Result } from "../../internal/base/mod.ts";
-import { clock } from "../../internal/host/os/mod.ts";
-import { clusterReportFile, DiskProcess } from "../../internal/host/sbd/mod.ts";
+
 import {
   type DiskProgram,
   deliver,
   type Message,
   type ProgramPorts,
   runProgram,
-} from "../../internal/sbd/mod.ts";
+} from "../../internal/engine/sbd/mod.ts";
+import type { Result } from "../../internal/foundations/base/mod.ts";
+import { clock } from "../../internal/host/os/mod.ts";
+import { clusterReportFile, DiskProcess } from "../../internal/host/sbd/mod.ts";
 
 /** The first request also waits for the disk's process to start. */
 const PROCESS_START_MS = 5_000;

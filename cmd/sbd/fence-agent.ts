@@ -1,6 +1,5 @@
 /** The fence agent `external/sbd`, for CIBs from SUSE. There it is a plugin of cluster-glue. */
 import { parseArgs } from "node:util";
-import { parseBoolean } from "../../internal/base/mod.ts";
 import { errOut, out, readStdin } from "../../internal/command-support/program/mod.ts";
 import {
   devicesProblem,
@@ -12,7 +11,8 @@ import {
   type Slot,
   sameName,
   splitDevices,
-} from "../../internal/sbd/mod.ts";
+} from "../../internal/engine/sbd/mod.ts";
+import { parseBoolean } from "../../internal/foundations/base/mod.ts";
 import { type DiskAccess, onEachDisk, sendMessage } from "./disks.ts";
 import { fenceMetadata } from "./fence-metadata.ts";
 import { SbdOptions } from "./options.ts";

@@ -1,8 +1,6 @@
 /** The command line of `sbd`. Options win over the environment, and that over /etc/default/sbd. */
 import { hostname } from "node:os";
-import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { getopt, type Option } from "../../internal/command-support/corosync/mod.ts";
-import { givenMachineName, Paths, readDefaults } from "../../internal/host/os/mod.ts";
 import {
   DEFAULT_IO_TIMEOUT,
   devicesProblem,
@@ -12,7 +10,9 @@ import {
   splitDevices,
   type Timeouts,
   type WatcherSettings,
-} from "../../internal/sbd/mod.ts";
+} from "../../internal/engine/sbd/mod.ts";
+import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
+import { givenMachineName, Paths, readDefaults } from "../../internal/host/os/mod.ts";
 
 export const USAGE = `Usage: sbd [options] COMMAND
 

@@ -1,10 +1,10 @@
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { diskStateText, isWatching, type WatcherStatus } from "../../internal/engine/sbd/mod.ts";
 import {
   isWatchdogLocked,
   machineClockMs,
   watcherStatusFile,
 } from "../../internal/host/sbd/mod.ts";
-import { diskStateText, isWatching, type WatcherStatus } from "../../internal/sbd/mod.ts";
 
 const BASES = { disks: "fed", cluster: "fed while the cluster is healthy here" };
 

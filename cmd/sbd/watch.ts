@@ -1,8 +1,14 @@
 /** `sbd watch`: the watcher of the sbd module, on this machine's disks and watchdog. */
 
 import { rmSync, writeFileSync } from "node:fs";
-import { err, ok } from "../../internal/base/mod.ts";
 import { openLogging } from "../../internal/command-support/daemon/mod.ts";
+import {
+  type Pill,
+  Watcher,
+  type WatcherPorts,
+  type WatcherSettings,
+} from "../../internal/engine/sbd/mod.ts";
+import { err, ok } from "../../internal/foundations/base/mod.ts";
 import type { DaemonLog } from "../../internal/host/daemon/mod.ts";
 import {
   enterRealTime,
@@ -22,12 +28,6 @@ import {
   resetMachine,
   watcherStatusFile,
 } from "../../internal/host/sbd/mod.ts";
-import {
-  type Pill,
-  Watcher,
-  type WatcherPorts,
-  type WatcherSettings,
-} from "../../internal/sbd/mod.ts";
 import { tellStarter } from "./background.ts";
 import { fail } from "./disk-commands.ts";
 import type { SbdOptions } from "./options.ts";

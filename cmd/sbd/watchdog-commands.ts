@@ -1,10 +1,10 @@
 import { readSync } from "node:fs";
 import { isatty } from "node:tty";
 import { out } from "../../internal/command-support/program/mod.ts";
+import { TEST_STEP_MS, testLimitMs } from "../../internal/engine/sbd/mod.ts";
 import { WatchdogDevice } from "../../internal/host/daemon/mod.ts";
 import { rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
 import { listWatchdogs, lockWatchdog, WatchdogTestRecord } from "../../internal/host/sbd/mod.ts";
-import { TEST_STEP_MS, testLimitMs } from "../../internal/sbd/mod.ts";
 import { fail } from "./disk-commands.ts";
 import type { SbdOptions } from "./options.ts";
 

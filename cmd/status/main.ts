@@ -1,4 +1,4 @@
-import { printable } from "../../internal/base/mod.ts";
+import { NotStarted } from "../../internal/administration/daily/mod.ts";
 import { PATIENT, showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import {
   complainAs,
@@ -18,9 +18,9 @@ import {
   screenLines,
   withRecent,
 } from "../../internal/command-support/status/mod.ts";
-import { NotStarted } from "../../internal/daily/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
-import { type Overview, VERDICT_CODES, verdictOf } from "../../internal/status/mod.ts";
+import { type Overview, VERDICT_CODES, verdictOf } from "../../internal/reports/status/mod.ts";
 
 import { nagiosLines } from "./nagios.ts";
 
@@ -44,7 +44,7 @@ export const main = ownCommand({
 runs. With SERVICE, it shows and judges only that one, with its parts. Root also sees the last lines of services that have failed. It changes nothing. Its JSON has
 the form of the API's /api/v1/cluster.`,
       options: OPTIONS,
-      document: async () => (await import("../../internal/status/mod.ts")).Overview,
+      document: async () => (await import("../../internal/reports/status/mod.ts")).Overview,
       run: showStatus,
     }),
   },

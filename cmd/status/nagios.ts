@@ -1,7 +1,7 @@
 /** The output of a monitoring plugin: the verdict and figures in the first line, and then one line for each finding. */
-import { printable } from "../../internal/base/mod.ts";
-import { type Overview, rowOf, verdictOf } from "../../internal/status/mod.ts";
-import { headline, tallies } from "../../internal/web/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import { headline, tallies } from "../../internal/frontends/web/mod.ts";
+import { type Overview, rowOf, verdictOf } from "../../internal/reports/status/mod.ts";
 
 /** NRPE passes on only a few thousand characters. */
 const MOST_FINDINGS = 20;

@@ -1,10 +1,10 @@
 /** `muster status SERVICE`: the overview, narrowed to one service. */
 
-import { usualParameters } from "../../internal/cib/mod.ts";
+import { requireService } from "../../internal/administration/daily/mod.ts";
 import { readCib, required } from "../../internal/command-support/cluster/mod.ts";
-import { requireService } from "../../internal/daily/mod.ts";
-import { lineWithoutSecrets } from "../../internal/secrets/mod.ts";
-import { narrowedTo, type Overview, serviceState } from "../../internal/status/mod.ts";
+import { usualParameters } from "../../internal/foundations/cib/mod.ts";
+import { lineWithoutSecrets } from "../../internal/foundations/secrets/mod.ts";
+import { narrowedTo, type Overview, serviceState } from "../../internal/reports/status/mod.ts";
 
 /** Also returns a line for each of its mounts and health checks. */
 export async function ofService(

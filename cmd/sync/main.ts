@@ -1,7 +1,12 @@
 /** `muster sync`: finds the differences, shows them, and gives the order to the runner of the daily commands. */
-import { printable } from "../../internal/base/mod.ts";
-import { acknowledgedFiles, clusterOf, listed } from "../../internal/check/mod.ts";
-import { type Service, servicesOf } from "../../internal/cib/mod.ts";
+
+import {
+  NotStarted,
+  requireService,
+  type SyncWish,
+  syncOrder,
+} from "../../internal/administration/daily/mod.ts";
+import type { Snapshot } from "../../internal/administration/work/mod.ts";
 import { recheck } from "../../internal/command-support/check/mod.ts";
 import { mayCheck } from "../../internal/command-support/cluster/mod.ts";
 import {
@@ -31,9 +36,10 @@ import {
   SyncError,
   SyncNodes,
 } from "../../internal/command-support/sync/mod.ts";
-import { NotStarted, requireService, type SyncWish, syncOrder } from "../../internal/daily/mod.ts";
-import { serviceState } from "../../internal/status/mod.ts";
-import type { Snapshot } from "../../internal/work/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import { type Service, servicesOf } from "../../internal/foundations/cib/mod.ts";
+import { acknowledgedFiles, clusterOf, listed } from "../../internal/reports/check/mod.ts";
+import { serviceState } from "../../internal/reports/status/mod.ts";
 import { changeLines, objectionsTo } from "./text.ts";
 
 const SYNC_OPTIONS = {

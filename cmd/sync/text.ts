@@ -1,8 +1,9 @@
 /** What `muster sync` shows before it asks, and what speaks against it. */
-import { shell } from "../../internal/base/mod.ts";
-import { listed } from "../../internal/check/mod.ts";
-import type { Service } from "../../internal/cib/mod.ts";
+
 import type { NodeChanges } from "../../internal/command-support/sync/mod.ts";
+import { shell } from "../../internal/foundations/base/mod.ts";
+import type { Service } from "../../internal/foundations/cib/mod.ts";
+import { listed } from "../../internal/reports/check/mod.ts";
 
 type Change = NodeChanges["changes"][number];
 type RunningService = Service & { running: readonly string[] };

@@ -1,4 +1,3 @@
-import { ExitCode } from "../../internal/base/mod.ts";
 import { PATIENT } from "../../internal/command-support/cluster/mod.ts";
 import {
   complainAs,
@@ -14,6 +13,7 @@ import {
   screenLines,
   withRecent,
 } from "../../internal/command-support/status/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 
 /** The second screen, without cursor or wrapping; and back. */
@@ -35,7 +35,7 @@ you press q.`,
         },
         ...JSON_OPTION,
       },
-      document: async () => (await import("../../internal/status/mod.ts")).Overview,
+      document: async () => (await import("../../internal/reports/status/mod.ts")).Overview,
       run: ({ once, json }) => show(once === true, json === true),
     }),
   },

@@ -5,8 +5,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { byMonth, type Lane, printLanes } from "../../internal/availability/mod.ts";
-import { asMessage } from "../../internal/messages/mod.ts";
+import { asMessage } from "../../internal/foundations/messages/mod.ts";
+import { byMonth, type Lane, printLanes } from "../../internal/reports/availability/mod.ts";
 import { launchChromium } from "../harness/browser.ts";
 import { Cluster } from "../harness/cluster.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";

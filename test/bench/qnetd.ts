@@ -6,8 +6,8 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ok } from "../../internal/base/mod.ts";
-import type { DeviceSettings } from "../../internal/corosync-conf/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import type { DeviceSettings } from "../../internal/foundations/corosync-conf/mod.ts";
 import { clock, random } from "../../internal/host/os/mod.ts";
 import { newKey, newRequest, signRequest } from "../../internal/host/qdevice/authority.ts";
 import { type Credentials, pemOf } from "../../internal/host/qdevice/certificate-store.ts";
@@ -16,7 +16,7 @@ import {
   ARBITRATOR_CERTIFICATES,
   DeviceClient,
   type RingView,
-} from "../../internal/qdevice/mod.ts";
+} from "../../internal/ring/qdevice/mod.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
 
 const [root = "", clusters = "500", seconds = "600"] = process.argv.slice(2);

@@ -1,8 +1,8 @@
 /** What a service's settings cost the check: `bun test/bench/settings.ts` compares 5,000 files with 500, by processor time. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { NodeReport } from "../../internal/check/mod.ts";
-import { differencesOf } from "../../internal/settings/mod.ts";
+import { NodeReport } from "../../internal/reports/check/mod.ts";
+import { differencesOf } from "../../internal/reports/settings/mod.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
 import { type Machine, pair } from "../unit/settings/machines.ts";
 

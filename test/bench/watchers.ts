@@ -4,10 +4,10 @@
  */
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { TokenStore } from "../../internal/api/mod.ts";
+import { TokenStore } from "../../internal/frontends/api/mod.ts";
 import { callEngine } from "../../internal/host/clients/local-client.ts";
 import { disk } from "../../internal/host/files/disk.ts";
-import type { Ring } from "../../internal/status/mod.ts";
+import type { Ring } from "../../internal/reports/status/mod.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
 import { makeServices, nodeVariables } from "../harness/site.ts";

@@ -2,7 +2,12 @@
 import { expect, test } from "bun:test";
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Forecast, Outcome, Overview, ProblemBody } from "../../internal/status/mod.ts";
+import type {
+  Forecast,
+  Outcome,
+  Overview,
+  ProblemBody,
+} from "../../internal/reports/status/mod.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { type OpenApi, OpenApiClient } from "../harness/openapi-client.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";

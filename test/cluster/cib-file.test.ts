@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "bun:test";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseXml } from "../../internal/xml/mod.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
 import { distFolder } from "../harness/debian-root.ts";
 import { SeededRandom } from "../simulator/mod.ts";
 

@@ -3,8 +3,8 @@
 import { expect, test } from "bun:test";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Report } from "../../internal/alert/mod.ts";
-import { LEASE_MS } from "../../internal/cib/mod.ts";
+import { LEASE_MS } from "../../internal/foundations/cib/mod.ts";
+import type { Report } from "../../internal/reports/alert/mod.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
 

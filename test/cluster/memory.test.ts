@@ -1,7 +1,7 @@
 /** What the executable asks of the kernel's memory management. */
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
-import { RUNTIME_SETTINGS, unhidden } from "../../internal/base/mod.ts";
+import { RUNTIME_SETTINGS, unhidden } from "../../internal/foundations/base/mod.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
 import { toolShell } from "../harness/tool-shell.ts";
 

@@ -17,7 +17,7 @@ import {
 } from "node:fs";
 import { userInfo } from "node:os";
 import { dirname, join } from "node:path";
-import type { Overview } from "../../internal/status/mod.ts";
+import type { Overview } from "../../internal/reports/status/mod.ts";
 import { Cluster } from "../harness/cluster.ts";
 import { POSTGRESQL_BINDIR as BINDIR, POSTGRESQL_VERSION } from "../harness/postgresql.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";

@@ -3,10 +3,10 @@ import { expect, test } from "bun:test";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { type Attributes, tag } from "../../internal/engine/node/remote/lrmd/xml.ts";
 import { Paths } from "../../internal/host/os/paths.ts";
 import { RemoteSocket } from "../../internal/host/remote/socket.ts";
 import { TlsStream } from "../../internal/host/remote/tls-stream.ts";
-import { type Attributes, tag } from "../../internal/node/remote/lrmd/xml.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const [host, port, KEY] = ["127.150.0.91", 3121, "the key"];

@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "bun:test";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { tuned } from "../../internal/base/mod.ts";
+import { tuned } from "../../internal/foundations/base/mod.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "muster-runtime-"));

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Overview } from "../../internal/status/mod.ts";
+import type { Overview } from "../../internal/reports/status/mod.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
 

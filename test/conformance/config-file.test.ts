@@ -5,10 +5,10 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { upgradeCib } from "../../internal/cib/mod.ts";
-import { exportCluster } from "../../internal/config-file/mod.ts";
-import { READ_ONLY } from "../../internal/pcs/mod.ts";
-import { Element, parseXml } from "../../internal/xml/mod.ts";
+import { exportCluster } from "../../internal/administration/config-file/mod.ts";
+import { READ_ONLY } from "../../internal/administration/pcs/mod.ts";
+import { upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import { Element, parseXml } from "../../internal/foundations/xml/mod.ts";
 import { MemoryCluster } from "../harness/config-file.ts";
 import { outputsOf, readCases, scheduleCase } from "./corpus.ts";
 

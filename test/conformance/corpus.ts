@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseDate, toEpoch, upgradeCib } from "../../internal/cib/mod.ts";
-import { type ScheduleResult, schedule } from "../../internal/scheduler/mod.ts";
-import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { type ScheduleResult, schedule } from "../../internal/engine/scheduler/mod.ts";
+import { parseDate, toEpoch, upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 
 /** One input of the corpus. */
 export interface Case {

@@ -10,7 +10,7 @@
 import { describe, expect, test } from "bun:test";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { cloneNode, Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { cloneNode, Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { DebianRoot, debianRootMissing, type Outcome } from "../harness/debian-root.ts";
 
 const scripts = join(import.meta.dir, "drop-in");

@@ -1,7 +1,7 @@
 /** The recorded inputs are the most varied that we have: by muster's rules, none may give an unsafe graph. */
 import { expect, test } from "bun:test";
 import { join } from "node:path";
-import { schedule } from "../../internal/scheduler/mod.ts";
+import { schedule } from "../../internal/engine/scheduler/mod.ts";
 import { cibOfCase, readCases } from "./corpus.ts";
 
 const shared = process.env["MUSTER_SHARED"];

@@ -7,8 +7,8 @@ import { describe, expect, test } from "bun:test";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
-import { diffCib, patchCib, sameElement } from "../../internal/cib/mod.ts";
-import { Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { diffCib, patchCib, sameElement } from "../../internal/foundations/cib/mod.ts";
+import { Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 
 const debian = process.env["MUSTER_DEBIAN_ROOT"] ?? "";
 const usable =

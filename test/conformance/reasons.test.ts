@@ -2,15 +2,15 @@
 import { describe, expect, test } from "bun:test";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { formatScore } from "../../internal/base/mod.ts";
-import { upgradeCib } from "../../internal/cib/mod.ts";
 import {
   type Resource,
   type ScheduleResult,
   schedule,
   sumRecords,
-} from "../../internal/scheduler/mod.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
+} from "../../internal/engine/scheduler/mod.ts";
+import { formatScore } from "../../internal/foundations/base/mod.ts";
+import { upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
 import { readCases, runCase } from "./corpus.ts";
 
 /** Scores that their reasons do not explain: of the tables as they ended, and of those shown. */

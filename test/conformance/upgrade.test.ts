@@ -7,7 +7,7 @@ import { describe, expect, test } from "bun:test";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
-import { cloneNode, Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { cloneNode, Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { DebianRoot, debianRootMissing } from "../harness/debian-root.ts";
 
 const missing = debianRootMissing("usr/sbin/cibadmin");

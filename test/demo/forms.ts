@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
+import { FORMS } from "../../internal/frontends/web/mod.ts";
 import { SYSTEM_BUS } from "../../internal/host/systemd/dbus.ts";
-import { FORMS } from "../../internal/web/mod.ts";
 import { launchChromium } from "../harness/browser.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { FakeSystemd } from "../harness/fake-systemd.ts";

@@ -1,4 +1,4 @@
-import type { Explanation } from "../../internal/explain/mod.ts";
+import type { Explanation } from "../../internal/reports/explain/mod.ts";
 
 /** Commands that are advised together, for a node or for the resource as such. */
 export interface Advice {

@@ -3,9 +3,9 @@
  * held to the agents' own state and their advice is followed.   bun test/dry-run/live.ts [PAIRS [SEED]]
  */
 
-import type { Explanation } from "../../internal/explain/mod.ts";
-import type { ForecastStep } from "../../internal/forecast/mod.ts";
-import type { Prediction } from "../../internal/pcs/mod.ts";
+import type { Prediction } from "../../internal/administration/pcs/mod.ts";
+import type { Explanation } from "../../internal/reports/explain/mod.ts";
+import type { ForecastStep } from "../../internal/reports/forecast/mod.ts";
 import { withCluster } from "../harness/sandbox-fixture.ts";
 import { SeededRandom } from "../simulator/random.ts";
 import { adviceOf, standing } from "./advice.ts";

@@ -4,16 +4,8 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ok } from "../../internal/base/mod.ts";
-import { upgradeCib } from "../../internal/cib/mod.ts";
-import { makeEnvironment } from "../../internal/command-support/pcs/environment.ts";
-import { simulateTransition } from "../../internal/crm-output/mod.ts";
-import { type Explanation, explainResource } from "../../internal/explain/mod.ts";
-import { isLost } from "../../internal/forecast/fencing.ts";
-import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
-import { finishPending } from "../../internal/forecast/node-states.ts";
-import { dryRunEnvironment } from "../../internal/pcs/dry-run/environment.ts";
-import { Trial } from "../../internal/pcs/dry-run/trial.ts";
+import { dryRunEnvironment } from "../../internal/administration/pcs/dry-run/environment.ts";
+import { Trial } from "../../internal/administration/pcs/dry-run/trial.ts";
 import {
   type EngineStandIn,
   type Invocation,
@@ -21,10 +13,18 @@ import {
   predictPcs,
   readCommandLine,
   runPcs,
-} from "../../internal/pcs/mod.ts";
-import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
+} from "../../internal/administration/pcs/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/environment.ts";
+import { schedule, unpackStatus, type WorkingSet } from "../../internal/engine/scheduler/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import { upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import { simulateTransition } from "../../internal/reports/crm-output/mod.ts";
+import { type Explanation, explainResource } from "../../internal/reports/explain/mod.ts";
+import { isLost } from "../../internal/reports/forecast/fencing.ts";
+import { ClusterCopy, placementOf } from "../../internal/reports/forecast/mod.ts";
+import { finishPending } from "../../internal/reports/forecast/node-states.ts";
 import "../harness/preload.ts";
-import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { type Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { readCases, runCase } from "../conformance/corpus.ts";
 import { type Advice, adviceOf, standing } from "./advice.ts";
 

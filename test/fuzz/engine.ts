@@ -1,8 +1,8 @@
 /** Requests and messages for running engines. */
 import assert from "node:assert";
-import { Reassembler } from "../../internal/node/group/chunks.ts";
-import { readFromRemote, readToRemote } from "../../internal/node/remote/messages.ts";
-import type { Call, CallName } from "../../internal/node/tools/calls.ts";
+import { Reassembler } from "../../internal/engine/node/group/chunks.ts";
+import { readFromRemote, readToRemote } from "../../internal/engine/node/remote/messages.ts";
+import type { Call, CallName } from "../../internal/engine/node/tools/calls.ts";
 import { GuardedCluster } from "../harness/guarded-cluster.ts";
 import type { Target } from "./mutator.ts";
 

@@ -1,7 +1,7 @@
 /** The requests of Corosync's libraries. */
 import assert from "node:assert";
-import { MalformedRequest } from "../../internal/corosync-ipc/messages.ts";
-import { decodeCpgMcast, decodeCpgPartial } from "../../internal/wire/mod.ts";
+import { MalformedRequest } from "../../internal/host/corosync-ipc/messages.ts";
+import { decodeCpgMcast, decodeCpgPartial } from "../../internal/ring/wire/mod.ts";
 import { named, request } from "../harness/libqb-client.ts";
 import { libraryServices } from "../harness/library-services.ts";
 import type { Target } from "./mutator.ts";

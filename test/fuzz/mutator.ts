@@ -1,4 +1,4 @@
-import type { Element } from "../../internal/xml/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { SeededRandom } from "../simulator/random.ts";
 
 /** One case. True: the input was taken; false: it was refused. To throw is the fault. */

@@ -1,7 +1,7 @@
 /** What comes from the ring's network. */
 import assert from "node:assert";
-import { Groups, RingStack } from "../../internal/totem/mod.ts";
-import * as wire from "../../internal/wire/mod.ts";
+import { Groups, RingStack } from "../../internal/ring/totem/mod.ts";
+import * as wire from "../../internal/ring/wire/mod.ts";
 import { SIM_SETTINGS } from "../simulator/ring/world.ts";
 import type { Target } from "./mutator.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert";
-import { pcsdApp, pcsdRoutes, runPcsCommands } from "../../internal/api/mod.ts";
-import { parseLine } from "../../internal/pcs/mod.ts";
+import { parseLine } from "../../internal/administration/pcs/mod.ts";
+import { pcsdApp, pcsdRoutes, runPcsCommands } from "../../internal/frontends/api/mod.ts";
 import { bodyOf, validInputs } from "../harness/pcsd-requests.ts";
 import { madeUpMachine } from "../harness/pcsd-world.ts";
 import type { Target } from "./mutator.ts";

@@ -1,13 +1,13 @@
 /** What the arbitrator and a node's corosync-qdevice get from each other. */
 import assert from "node:assert";
-import type { DeviceSettings } from "../../internal/corosync-conf/mod.ts";
+import type { DeviceSettings } from "../../internal/foundations/corosync-conf/mod.ts";
 import {
   Arbitrator,
   Connection,
   encodeMessage,
   type Message,
   type StreamEvents,
-} from "../../internal/qdevice/mod.ts";
+} from "../../internal/ring/qdevice/mod.ts";
 import type { Target } from "./mutator.ts";
 
 const clock = { monotonicMs: () => 0, wallMs: () => 0, timer: () => () => {} };

@@ -1,11 +1,11 @@
 /** Pacemaker's remote protocol: TLS, frames, and the messages of both ends with those of the proxy. */
 import assert from "node:assert";
+import type { LocalCommand } from "../../internal/engine/node/mod.ts";
+import { NOT_CONNECTED } from "../../internal/engine/node/tools/asked.ts";
+import { parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { frameParts, RemoteFrameReader } from "../../internal/host/remote/frames.ts";
 import { StreamError } from "../../internal/host/remote/stream.ts";
 import { TlsStream } from "../../internal/host/remote/tls-stream.ts";
-import type { LocalCommand } from "../../internal/node/mod.ts";
-import { NOT_CONNECTED } from "../../internal/node/tools/asked.ts";
-import { parseXml, printXml } from "../../internal/xml/mod.ts";
 import { Wire } from "../harness/remote-wire.ts";
 import { REQUESTS } from "./engine.ts";
 import { refusing, type Target } from "./mutator.ts";

@@ -1,9 +1,9 @@
 /** The page, the API and the metrics, on a machine that only records. */
 import assert from "node:assert";
-import { pcsdApp, siteRoutes } from "../../internal/api/mod.ts";
-import { parseLine } from "../../internal/pcs/mod.ts";
-import { judge, Problem } from "../../internal/status/mod.ts";
-import { commandLine, commandWords } from "../../internal/web/command-line.ts";
+import { parseLine } from "../../internal/administration/pcs/mod.ts";
+import { pcsdApp, siteRoutes } from "../../internal/frontends/api/mod.ts";
+import { commandLine, commandWords } from "../../internal/frontends/web/command-line.ts";
+import { judge, Problem } from "../../internal/reports/status/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 import { bodyOf } from "../harness/pcsd-requests.ts";
 import { madeUpMachine } from "../harness/pcsd-world.ts";

@@ -1,10 +1,15 @@
 /** The languages that administrators write. What is accepted is also used, as a daemon would. */
 import assert from "node:assert";
-import { PosixPattern } from "../../internal/base/mod.ts";
-import * as cib from "../../internal/cib/mod.ts";
-import { confToCmap, parseConf, printConf, readConf } from "../../internal/corosync-conf/mod.ts";
-import { parseRule } from "../../internal/pcs/rule/parse.ts";
-import { schedule } from "../../internal/scheduler/mod.ts";
+import { parseRule } from "../../internal/administration/pcs/rule/parse.ts";
+import { schedule } from "../../internal/engine/scheduler/mod.ts";
+import { PosixPattern } from "../../internal/foundations/base/mod.ts";
+import * as cib from "../../internal/foundations/cib/mod.ts";
+import {
+  confToCmap,
+  parseConf,
+  printConf,
+  readConf,
+} from "../../internal/foundations/corosync-conf/mod.ts";
 import {
   decodeXml,
   type Element,
@@ -12,7 +17,7 @@ import {
   parseXml,
   printXml,
   XPathLimitError,
-} from "../../internal/xml/mod.ts";
+} from "../../internal/foundations/xml/mod.ts";
 import { refusing, type Target } from "./mutator.ts";
 import * as samples from "./samples.ts";
 

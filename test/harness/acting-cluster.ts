@@ -1,9 +1,9 @@
 /** A cluster in memory that acts on its configuration whenever a command waits for it. */
 
-import { ok } from "../../internal/base/mod.ts";
-import { applyPlan } from "../../internal/config-file/mod.ts";
-import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { applyPlan } from "../../internal/administration/config-file/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { ClusterCopy, placementOf } from "../../internal/reports/forecast/mod.ts";
 import { type Choices, MemoryCluster } from "./config-file.ts";
 import { TIME } from "./paper-cluster.ts";
 import { fakeRunner } from "./runner.ts";

@@ -1,16 +1,17 @@
 /** The advice of `muster check` and `explain` for a CIB, and what following it does. */
+
+import { runOnCopy } from "../../internal/administration/pcs/mod.ts";
+import { schedule } from "../../internal/engine/scheduler/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import {
   checkCluster,
   checkFailures,
   clusterOf,
   withTriedAdvice,
-} from "../../internal/check/mod.ts";
-import { explainResource } from "../../internal/explain/mod.ts";
-import type { ClusterCopy } from "../../internal/forecast/mod.ts";
-import { runOnCopy } from "../../internal/pcs/mod.ts";
-import { schedule } from "../../internal/scheduler/mod.ts";
-import { judge } from "../../internal/status/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/check/mod.ts";
+import { explainResource } from "../../internal/reports/explain/mod.ts";
+import type { ClusterCopy } from "../../internal/reports/forecast/mod.ts";
+import { judge } from "../../internal/reports/status/mod.ts";
 import { ActingCluster } from "./acting-cluster.ts";
 import { TIME } from "./paper-cluster.ts";
 

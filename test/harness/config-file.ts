@@ -1,19 +1,24 @@
 /** A CIB in memory, for export and apply. Its agents are the real built-in ones and those given. */
 
 import { dirname, join } from "node:path";
-import { err, ok } from "../../internal/base/mod.ts";
-import { applyCibRequest, diffCib, loosenVersion, validateCib } from "../../internal/cib/mod.ts";
-import { makeEnvironment } from "../../internal/command-support/pcs/environment.ts";
-import { runToolAgainst } from "../../internal/command-support/pcs/tools.ts";
 import {
   applyPlan,
   exportCluster,
   messageText,
   planFile,
   planText,
-} from "../../internal/config-file/mod.ts";
-import type { PcsEnvironment, ToolResult } from "../../internal/pcs/mod.ts";
-import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+} from "../../internal/administration/config-file/mod.ts";
+import type { PcsEnvironment, ToolResult } from "../../internal/administration/pcs/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/environment.ts";
+import { runToolAgainst } from "../../internal/command-support/pcs/tools.ts";
+import { err, ok } from "../../internal/foundations/base/mod.ts";
+import {
+  applyCibRequest,
+  diffCib,
+  loosenVersion,
+  validateCib,
+} from "../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
 import { fakeRunner } from "./runner.ts";
 
 export const EMPTY_CIB = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-4.0"

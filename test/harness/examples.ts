@@ -1,9 +1,9 @@
 /** Paper clusters of three nodes that run the examples' services. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { startedCluster } from "../../internal/check/mod.ts";
-import { readWishes, serviceExample } from "../../internal/config-file/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { readWishes, serviceExample } from "../../internal/administration/config-file/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { startedCluster } from "../../internal/reports/check/mod.ts";
 import { EMPTY_CIB, MemoryCluster } from "./config-file.ts";
 import { TIME } from "./paper-cluster.ts";
 

@@ -1,6 +1,11 @@
-import { splitPayload } from "../../internal/node/group/chunks.ts";
-import type { LocalAnswer, LocalCommand, NodeEffect, Peer } from "../../internal/node/mod.ts";
-import { printXml } from "../../internal/xml/mod.ts";
+import { splitPayload } from "../../internal/engine/node/group/chunks.ts";
+import type {
+  LocalAnswer,
+  LocalCommand,
+  NodeEffect,
+  Peer,
+} from "../../internal/engine/node/mod.ts";
+import { printXml } from "../../internal/foundations/xml/mod.ts";
 import { SimulatedCluster } from "../simulator/mod.ts";
 import { GUARDED_CIB } from "./guarded-cib.ts";
 

@@ -1,4 +1,4 @@
-import type { Injections } from "../../internal/crm-output/mod.ts";
+import type { Injections } from "../../internal/reports/crm-output/mod.ts";
 
 /** Nothing is injected: to be changed where a test injects something. */
 export const NO_INJECTIONS: Injections = {

@@ -1,7 +1,7 @@
 /** The services of the library server on a ring that is made up. */
-import { handle } from "../../internal/corosync-ipc/service.ts";
-import { Services } from "../../internal/corosync-ipc/services.ts";
-import type { LibraryService } from "../../internal/ring/mod.ts";
+import { handle } from "../../internal/host/corosync-ipc/service.ts";
+import { Services } from "../../internal/host/corosync-ipc/services.ts";
+import type { LibraryService } from "../../internal/host/ring-daemon/mod.ts";
 
 const ANSWERS: Record<string, unknown> = {
   groups: [{ nodeId: 1, pid: 7, group: "g" }],

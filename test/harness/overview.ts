@@ -1,4 +1,4 @@
-import { type Facts, noFacts, type ResourceState } from "../../internal/status/mod.ts";
+import { type Facts, noFacts, type ResourceState } from "../../internal/reports/status/mod.ts";
 
 export function resource(differences: Partial<ResourceState> = {}): ResourceState {
   return {

@@ -1,6 +1,7 @@
 /** Clusters of three nodes that exist as a CIB only. */
-import { ClusterCopy } from "../../internal/forecast/mod.ts";
-import { type Element, parseXml } from "../../internal/xml/mod.ts";
+
+import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
+import { ClusterCopy } from "../../internal/reports/forecast/mod.ts";
 
 export const TIME = { nowMs: 1_800_000_000_000, localOffset: 0 };
 

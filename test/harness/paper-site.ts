@@ -1,12 +1,13 @@
 /** A cluster on paper for whole jobs of planned work. It knows what really happens, and lists the harm. */
-import { ok } from "../../internal/base/mod.ts";
-import { ClusterCopy, placementOf, setNodePair } from "../../internal/forecast/mod.ts";
-import { SURVIVES } from "../../internal/qdevice/mod.ts";
-import { type Machine, Note } from "../../internal/rolling/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf, type Ring } from "../../internal/status/mod.ts";
-import type { Snapshot } from "../../internal/work/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+
+import { type Machine, Note } from "../../internal/administration/rolling/mod.ts";
+import type { Snapshot } from "../../internal/administration/work/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { ClusterCopy, placementOf, setNodePair } from "../../internal/reports/forecast/mod.ts";
+import { factsOf, type Ring } from "../../internal/reports/status/mod.ts";
+import { SURVIVES } from "../../internal/ring/qdevice/mod.ts";
 import { inspected } from "../unit/check/cases.ts";
 import { service, TIME } from "./paper-cluster.ts";
 import { replicated } from "./replicated.ts";

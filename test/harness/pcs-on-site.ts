@@ -1,7 +1,8 @@
 /** pcs at work on a simulated cluster with remote nodes and guests, whose time passes while pcs waits. */
-import { ok } from "../../internal/base/mod.ts";
-import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
-import { printXml } from "../../internal/xml/mod.ts";
+
+import type { PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import { printXml } from "../../internal/foundations/xml/mod.ts";
 import type { Site } from "../simulator/remote/site.ts";
 import { pcsInWorld, type WorldRun } from "./pcs-world.ts";
 

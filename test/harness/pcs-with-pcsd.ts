@@ -1,9 +1,9 @@
 /** pcs of `pcs-world.ts`, whose requests reach real routes of pcsd on made-up machines. */
 import { expect } from "bun:test";
-import { pcsdApp } from "../../internal/api/mod.ts";
-import { err, ok } from "../../internal/base/mod.ts";
+import type { KnownHost, PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
+import { err, ok } from "../../internal/foundations/base/mod.ts";
+import { pcsdApp } from "../../internal/frontends/api/mod.ts";
 import { requestBody } from "../../internal/host/pcsd/mod.ts";
-import type { KnownHost, PcsEnvironment } from "../../internal/pcs/mod.ts";
 import { COROSYNC, pcsInWorld, type WorldRun } from "./pcs-world.ts";
 import { madeUpMachine } from "./pcsd-world.ts";
 

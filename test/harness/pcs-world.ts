@@ -2,10 +2,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { err, ok, type Result } from "../../internal/base/mod.ts";
+import {
+  type PcsEnvironment,
+  readCommandLine,
+  runPcs,
+} from "../../internal/administration/pcs/mod.ts";
 import { runToolAgainst } from "../../internal/command-support/pcs/tools.ts";
-import { type PcsEnvironment, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
+import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
 import { musterBinary } from "./sandbox-fixture.ts";
 
 const NOW_MS = 1_700_000_000_000;

@@ -1,11 +1,11 @@
 import { basename, dirname } from "node:path";
+import type { Disk } from "../../internal/foundations/ports/mod.ts";
 import {
   KnownHostsStore,
   type PcsdWorld,
   PermissionStore,
   TokenStore,
-} from "../../internal/api/mod.ts";
-import type { Disk } from "../../internal/ports/mod.ts";
+} from "../../internal/frontends/api/mod.ts";
 
 /** A disk in memory. */
 function memoryDisk(): Disk & { files: Map<string, Uint8Array> } {

@@ -1,7 +1,18 @@
 /** The jobs of planned work on a `PaperSite`. Each resolves to null, or to why it has refused or failed. */
-import { DrillFailure, type DrillSite, planDrill, runDrill } from "../../internal/drill/mod.ts";
-import { type Run, readRun, work, writeRun } from "../../internal/rolling/mod.ts";
-import { firstOf, healthOf, lostSince, objections, untilChecked } from "../../internal/work/mod.ts";
+import {
+  DrillFailure,
+  type DrillSite,
+  planDrill,
+  runDrill,
+} from "../../internal/administration/drill/mod.ts";
+import { type Run, readRun, work, writeRun } from "../../internal/administration/rolling/mod.ts";
+import {
+  firstOf,
+  healthOf,
+  lostSince,
+  objections,
+  untilChecked,
+} from "../../internal/administration/work/mod.ts";
 import type { PaperSite } from "./paper-site.ts";
 
 export const RUN: Run = {

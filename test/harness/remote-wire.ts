@@ -1,13 +1,17 @@
-import { localTime, UTC } from "../../internal/base/mod.ts";
-import { localDate } from "../../internal/cib/mod.ts";
-import type { CibChange } from "../../internal/controller/mod.ts";
-import { Executor, type ExecutorEvent, type RunOutcome } from "../../internal/executor/mod.ts";
-import type { LocalOutcome } from "../../internal/node/history/local-outcome.ts";
-import type { LocalAnswer, NodeEffect, RemoteProtocol } from "../../internal/node/mod.ts";
-import { Remoted } from "../../internal/node/mod.ts";
-import { RemoteLinks } from "../../internal/node/remote/links.ts";
-import type { RemoteLinksOptions } from "../../internal/node/remote/options.ts";
-import { Element, printXml } from "../../internal/xml/mod.ts";
+import type { CibChange } from "../../internal/engine/controller/mod.ts";
+import {
+  Executor,
+  type ExecutorEvent,
+  type RunOutcome,
+} from "../../internal/engine/executor/mod.ts";
+import type { LocalOutcome } from "../../internal/engine/node/history/local-outcome.ts";
+import type { LocalAnswer, NodeEffect, RemoteProtocol } from "../../internal/engine/node/mod.ts";
+import { Remoted } from "../../internal/engine/node/mod.ts";
+import { RemoteLinks } from "../../internal/engine/node/remote/links.ts";
+import type { RemoteLinksOptions } from "../../internal/engine/node/remote/options.ts";
+import { localTime, UTC } from "../../internal/foundations/base/mod.ts";
+import { localDate } from "../../internal/foundations/cib/mod.ts";
+import { Element, printXml } from "../../internal/foundations/xml/mod.ts";
 import { asFromPacemaker } from "../simulator/remote/connection.ts";
 
 let peers = 0;

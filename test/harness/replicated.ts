@@ -1,5 +1,5 @@
 /** A paper cluster with a replicated resource `data`, promoted on node1, and the service `fs` on top of it. */
-import { type Element, parseXml } from "../../internal/xml/mod.ts";
+import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
 import {
   meta,
   type Paper,

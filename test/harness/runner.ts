@@ -1,4 +1,4 @@
-import type { Runner } from "../../internal/work/mod.ts";
+import type { Runner } from "../../internal/administration/work/mod.ts";
 
 let pids = 0;
 

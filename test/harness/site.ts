@@ -1,7 +1,7 @@
 /** pcsd's routes on a sandbox node's real engine. Only the accounts are made up: see pcsd-world.ts. */
 import { join } from "node:path";
-import { pcsdApp } from "../../internal/api/mod.ts";
 import { follow, run } from "../../internal/command-support/pcsd/world.ts";
+import { pcsdApp } from "../../internal/frontends/api/mod.ts";
 import type { Cluster } from "./cluster.ts";
 import { madeUpMachine } from "./pcsd-world.ts";
 

@@ -1,7 +1,7 @@
 /** Ordinary applications by own-application.md, with their settings and busy clients. See checks.ts for its use. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Finding } from "../../internal/status/mod.ts";
+import type { Finding } from "../../internal/reports/status/mod.ts";
 import { shownFiles } from "../harness/guide.ts";
 import { type Check, ensure, runChecks } from "./checks.ts";
 import { install, LAB, lab, labAsync, must, on, STATE, until } from "./machines.ts";

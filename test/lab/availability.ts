@@ -1,6 +1,6 @@
 /** What `muster availability` reports on the cluster of `muster init`, beside what three clients saw. See checks.ts for its use. */
 import { join } from "node:path";
-import type { Availability, Timeline } from "../../internal/status/mod.ts";
+import type { Availability, Timeline } from "../../internal/reports/status/mod.ts";
 import { ensure, runChecks } from "./checks.ts";
 import { install, lab, labAsync, must, on, until } from "./machines.ts";
 import { addHardware, removeHardware, setSwitch, WATCHDOG } from "./sbd/hardware.ts";

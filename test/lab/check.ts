@@ -6,7 +6,7 @@
  */
 import { loadavg } from "node:os";
 import { join } from "node:path";
-import type { Finding } from "../../internal/status/mod.ts";
+import type { Finding } from "../../internal/reports/status/mod.ts";
 import { distFolder } from "../harness/debian-root.ts";
 import { compare, OF_PAIR, OF_THREE, restore } from "./check/failures.ts";
 import {

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { resolve } from "node:path";
-import { COMPRESSION_MODELS } from "../../internal/ring/transport/knet-compression.ts";
+import { COMPRESSION_MODELS } from "../../internal/host/ring-daemon/transport/knet-compression.ts";
 import { choose, ensure } from "./checks.ts";
 import { keepLogs, lab, must, on, until, unusable } from "./machines.ts";
 import { MixedRing } from "./ring-live/mixed-ring.ts";

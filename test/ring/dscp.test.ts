@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { parseDscp } from "../../internal/corosync-conf/dscp.ts";
+import { parseDscp } from "../../internal/foundations/corosync-conf/dscp.ts";
 import { Rings } from "./rings.ts";
 
 const FIRST_MARK = `import socket, sys

@@ -18,7 +18,7 @@ import {
   KnetCrypto,
   MCAST_HEADER_SIZE,
   putMcastHeader,
-} from "../../internal/wire/mod.ts";
+} from "../../internal/ring/wire/mod.ts";
 import { SeededRandom } from "../simulator/random.ts";
 import { atRest, type RecordingClient, RING_KEY, Rings } from "./rings.ts";
 

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from "bun:test";
 import { existsSync, readFileSync, truncateSync } from "node:fs";
 import { constants } from "node:os";
-import { Limits } from "../../internal/base/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 import { eventually, LibqbClient, named, request } from "../harness/libqb-client.ts";
 import { type RecordingClient, Rings } from "./rings.ts";
 

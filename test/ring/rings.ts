@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Subprocess } from "bun";
+import type { RingEvent, RingPort, RingQuorum } from "../../internal/foundations/ports/mod.ts";
 import { connectRing } from "../../internal/host/engine/ring-client.ts";
-import type { RingEvent, RingPort, RingQuorum } from "../../internal/ports/mod.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
 
 /** So long a busy machine may take to start a program, or to get an answer out of it. */

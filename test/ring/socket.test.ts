@@ -2,10 +2,10 @@
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from "bun:test";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Limits } from "../../internal/base/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 import { askRing } from "../../internal/host/clients/ring-control.ts";
 import { FrameKind, FrameReader, jsonFrame } from "../../internal/host/clients/ring-frames.ts";
-import { RING_REQUESTS } from "../../internal/ring/requests.ts";
+import { RING_REQUESTS } from "../../internal/host/ring-daemon/requests.ts";
 import { Rings } from "./rings.ts";
 
 const LIMIT_MS = 120_000;

@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { judgeFile } from "../../internal/ring/verdict.ts";
+import { judgeFile } from "../../internal/host/ring-daemon/verdict.ts";
 import { GENERATIONS, readEdits, writeCase } from "./verdicts/corpus.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-verdicts-"));

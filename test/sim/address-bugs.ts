@@ -1,14 +1,14 @@
 /** Each takes one of steps 3 to 6 out of "Why an address may move before the fencing" in internal/README.md. */
 import type { Bug } from "./hunt.ts";
 
-const file = "node/adapters/takeovers.ts";
+const file = "engine/node/adapters/takeovers.ts";
 const TESTS = "simulated/fencing/early-address";
 const RANDOM = { init: true, independent: true, faults: 3 };
 
 export const ADDRESS_BUGS: readonly Bug[] = [
   {
     name: "answers-are-ignored",
-    file: "health/address-questions.ts",
+    file: "engine/health/address-questions.ts",
     from: "if (heard.has(address))",
     to: 'if (heard.has(""))',
     ...RANDOM,

@@ -19,7 +19,7 @@ export const BUGS: readonly Bug[] = [
   ...OVERLAP_BUGS,
   {
     name: "lease-outlasts-the-arbitrator",
-    file: "qdevice/client.ts",
+    file: "ring/qdevice/client.ts",
     from: "const LEASE_HEARTBEATS = 1.4;",
     to: "const LEASE_HEARTBEATS = 2;",
     qdevice: true,
@@ -29,7 +29,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "vote-carried-into-a-new-ring",
-    file: "qdevice/client.ts",
+    file: "ring/qdevice/client.ts",
     from: "this.#casts = null;",
     to: "",
     qdevice: true,
@@ -39,12 +39,12 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "decision-with-a-lost-quorum",
-    file: "controller/bootstrap.ts",
+    file: "engine/controller/bootstrap.ts",
     from: '.set("have-quorum", "0")',
     to: "",
     also: [
       {
-        file: "controller/roster.ts",
+        file: "engine/controller/roster.ts",
         from: "return member === undefined || this.ring.has(member.nodeId);",
         to: "return true;",
       },
@@ -54,7 +54,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "dead-board-goes-first",
-    file: "fencer/powerless-target.ts",
+    file: "engine/fencer/powerless-target.ts",
     from: "chosen === undefined) return plans;",
     to: "chosen !== null) return plans;",
     equipment: true,
@@ -63,7 +63,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "fencing-waits-for-a-start",
-    file: "controller/dc.ts",
+    file: "engine/controller/dc.ts",
     from: "transition.aborted && this.#isFailingOver",
     to: "transition.aborted && false",
     equipment: true,
@@ -72,7 +72,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "arbitrator-gives-no-grace",
-    file: "controller/roster.ts",
+    file: "engine/controller/roster.ts",
     from: "!had) this.#awaitStragglers",
     to: "!had && this.ring.size > before.size) this.#awaitStragglers",
     equipment: true,
@@ -81,7 +81,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "standby-node-wins",
-    file: "qdevice/client.ts",
+    file: "ring/qdevice/client.ts",
     from: "this.#ports.isIdle?.() === true",
     to: "false",
     equipment: true,
@@ -90,7 +90,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "every-crash-counts",
-    file: "executor/early-runs.ts",
+    file: "engine/executor/early-runs.ts",
     from: "!hasFailedBefore ||",
     to: "true ||",
     equipment: true,
@@ -99,7 +99,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "strays-not-probed",
-    file: "node/stray-copies.ts",
+    file: "engine/node/stray-copies.ts",
     from: "if (!isActive(result) ||",
     to: "if (true ||",
     equipment: true,
@@ -108,7 +108,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "miswired-device-trusted",
-    file: "fencer/power-reports.ts",
+    file: "engine/fencer/power-reports.ts",
     from: "set.every(saidOn)",
     to: "set.length > 0",
     powerCheck: true,
@@ -119,7 +119,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "quorum-outlives-the-pill",
-    file: "node/watchdog/feeder.ts",
+    file: "engine/node/watchdog/feeder.ts",
     from: "if (disks > 0 && this.#context.cluster().isBeingFenced)",
     to: "if (disks > 99)",
     disks: true,
@@ -129,7 +129,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "one-of-three-disks-suffices",
-    file: "sbd/feeding.ts",
+    file: "engine/sbd/feeding.ts",
     from: "if (readableDisks >= disksToRead(disks)) {",
     to: "if (readableDisks >= 1) {",
     disks: true,
@@ -139,7 +139,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "quorum-policy-ignored",
-    file: "scheduler/actions/actions.ts",
+    file: "engine/scheduler/actions/actions.ts",
     from: "  const policy = ws.config.noQuorumPolicy;",
     to: "  const policy = QuorumPolicy.ignore as QuorumPolicy;",
     kinds: ["partition", "fencing-fails"],
@@ -147,7 +147,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "unclean-nodes-not-fenced",
-    file: "scheduler/actions/fencing.ts",
+    file: "engine/scheduler/actions/fencing.ts",
     from: "const fenced = node.unclean && managed && canFence(ws, node);",
     to: "const fenced = node.unclean && managed && ws.nodes.length > 99;",
     kinds: ["partition", "power-loss"],
@@ -155,7 +155,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "no-probes",
-    file: "scheduler/schedule.ts",
+    file: "engine/scheduler/schedule.ts",
     from: "  scheduleProbes(ws);\n",
     to: "",
     kinds: ["engine-dies", "cleanup"],
@@ -163,12 +163,12 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "failed-actions-count-as-done",
-    file: "controller/transition.ts",
+    file: "engine/controller/transition.ts",
     from: "(ok ? this.#done : this.#failed).add(actionId);",
     to: "this.#done.add(actionId);",
     also: [
       {
-        file: "controller/dc-actions.ts",
+        file: "engine/controller/dc-actions.ts",
         from: "if (pending) this.#abortAfterFailure(transition, key.action);",
         to: "",
       },
@@ -178,7 +178,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "dc-does-not-give-way",
-    file: "node/leadership.ts",
+    file: "engine/node/leadership.ts",
     from: "    this.#set(electDc(candidates)?.name ?? null, agreement);",
     to: "    this.#set(this.#dcName ?? electDc(candidates)?.name ?? null, agreement);",
     kinds: ["partition"],
@@ -186,7 +186,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "loss-not-recorded",
-    file: "controller/roster.ts",
+    file: "engine/controller/roster.ts",
     from: '    this.#record(changes, planned ? "state" : "membership");',
     to: "",
     kinds: ["long-power-loss"],
@@ -195,7 +195,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "fencing-believed-when-asked",
-    file: "fencer/operation.ts",
+    file: "engine/fencer/operation.ts",
     from: '    this.#context.emit({ type: "send", to: offer.node, message });\n',
     to:
       '    this.#context.emit({ type: "send", to: offer.node, message });\n' +
@@ -206,7 +206,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "fence-agent-exit-code-ignored",
-    file: "fencer/device-queue.ts",
+    file: "engine/fencer/device-queue.ts",
     from: "      if (code === 0) return {",
     to: "      if (code >= 0) return {",
     kinds: ["power-loss", "fencing-fails"],
@@ -214,7 +214,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "timeout-counts-as-success",
-    file: "executor/outcome.ts",
+    file: "engine/executor/outcome.ts",
     from: "      return { status: OpStatus.TIMEOUT, rc: Ocf.error, exitReason };",
     to: "      return { status: OpStatus.DONE, rc: 0, exitReason: exitReason.slice(99) };",
     kinds: ["restart-fails"],
@@ -222,7 +222,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "failed-stop-counts-as-success",
-    file: "executor/outcome.ts",
+    file: "engine/executor/outcome.ts",
     from: "return done(ocfResult(code));",
     to: 'return done(request.action === "stop" ? 0 : ocfResult(code));',
     kinds: ["restart-fails"],
@@ -230,7 +230,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "side-without-quorum-wins",
-    file: "node/group/winning-copy.ts",
+    file: "engine/node/group/winning-copy.ts",
     // Three rules prevent it: a fenced node's copy loses, a copy with quorum goes first, and the baseline decides.
     from:
       "    if (quorate && !offer.quorate && !isAhead(offer, all)) continue;\n" +
@@ -238,7 +238,7 @@ export const BUGS: readonly Bug[] = [
     to: "    if (best === null || newer(entry, best, quorate && !baselines)) best = entry;\n",
     also: [
       {
-        file: "node/group/lineage.ts",
+        file: "engine/node/group/lineage.ts",
         from: "const fenced = [...this.#fenced, ...pending];",
         to: "const fenced = pending.slice(0, 0);",
       },
@@ -247,14 +247,14 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "oldest-cib-wins",
-    file: "node/group/winning-copy.ts",
+    file: "engine/node/group/winning-copy.ts",
     from: "  if (order !== 0) return order > 0;",
     to: "  if (order !== 0) return order < 0;",
     kinds: ["configuration-change", "power-loss", "power-loss-of-all"],
   },
   {
     name: "held-changes-forgotten",
-    file: "node/group/outbox.ts",
+    file: "engine/node/group/outbox.ts",
     from: "if (sent.lasting) this.#held.push(sent);",
     to: "if (sent.lasting) return;",
     kinds: ["change-during-join"],
@@ -263,7 +263,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "leaves-with-resources-running",
-    file: "node/leaving.ts",
+    file: "engine/node/leaving.ts",
     from: "    if (group.synced) this.requestShutdown();\n    else",
     to: "    if (group.synced) this.leave();\n    else",
     kinds: ["orderly-stop"],
@@ -271,7 +271,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "epoch-not-counted",
-    file: "cib/operation.ts",
+    file: "foundations/cib/operation.ts",
     from: 'root.set("epoch", String(now.epoch + 1)).set("num_updates", "0");',
     to: 'root.set("epoch", String(now.epoch)).set("num_updates", "0");',
     kinds: ["outdated-disk"],
@@ -280,14 +280,14 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "failures-forgotten",
-    file: "attributes/table.ts",
+    file: "engine/attributes/table.ts",
     from: "return String(clampScore(down ? from - by : from + by));",
     to: "return String(clampScore(down || from >= 2 ? from - by : from + by));",
     kinds: ["resource-dies"],
   },
   {
     name: "half-is-a-quorum",
-    file: "base/votes.ts",
+    file: "foundations/base/votes.ts",
     from: "Math.floor(expected / 2) + 1;",
     to: "Math.max(1, Math.floor(expected / 4));",
     packets: true,
@@ -296,7 +296,7 @@ export const BUGS: readonly Bug[] = [
     // The quorum's own assertion would end the run before the simulator's checks can find anything.
     also: [
       {
-        file: "base/assert.ts",
+        file: "foundations/base/assert.ts",
         from: "if (!condition)",
         to: 'if (!condition && !message.startsWith("quorum with"))',
       },
@@ -304,7 +304,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "messages-delivered-over-holes",
-    file: "totem/delivery.ts",
+    file: "ring/totem/delivery.ts",
     from: "if (packet === null && only === null) return;",
     to: "",
     packets: true,
@@ -313,11 +313,15 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "time-runs-in-the-queue",
-    file: "controller/slots.ts",
+    file: "engine/controller/slots.ts",
     from: "Math.max(1, this.#throttledLimit(node))",
     to: "Infinity",
     also: [
-      { file: "executor/executor.ts", from: "if (transitionKeys.length > 0)", to: "if (false)" },
+      {
+        file: "engine/executor/executor.ts",
+        from: "if (transitionKeys.length > 0)",
+        to: "if (false)",
+      },
     ],
     kinds: ["long-queue"],
     faults: 1,
@@ -325,7 +329,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "no-head-start",
-    file: "controller/split.ts",
+    file: "engine/controller/split.ts",
     from: "  if (!theirs.some(({ name }) => name === target)) return null;",
     to: "  return null;",
     kinds: ["partition"],
@@ -335,7 +339,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "short-silence-not-borne",
-    file: "corosync-conf/read.ts",
+    file: "foundations/corosync-conf/read.ts",
     from: 'totem("muster_quick_detection") ?? "no"',
     to: '"yes"',
     kinds: ["short-pause"],
@@ -345,12 +349,12 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "cleanup-kills-the-agent",
-    file: "executor/executor.ts",
+    file: "engine/executor/executor.ts",
     from: 'running?.state === "queued" && how',
     to: "running !== null && how",
     also: [
       {
-        file: "node/history/local-resources.ts",
+        file: "engine/node/history/local-resources.ts",
         from: "if (this.#awaited.on(resource)) {",
         to: "if (false) {",
       },
@@ -361,12 +365,12 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "leaves-before-the-probe",
-    file: "scheduler/safety/guard-graph.ts",
+    file: "engine/scheduler/safety/guard-graph.ts",
     from: "if (ws.corrects.probeBeforeLeaving)",
     to: "if (false)",
     also: [
       {
-        file: "node/leaving.ts",
+        file: "engine/node/leaving.ts",
         from: "this.#detained = this.#parts.executor.local.busy;",
         to: "",
       },
@@ -377,7 +381,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "pending-node-not-recorded",
-    file: "controller/roster.ts",
+    file: "engine/controller/roster.ts",
     from: "this.#record([arrivedChange(node, view.nowMs)]);",
     to: "",
     kinds: ["late-engine"],
@@ -387,7 +391,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "watchdog-waits-for-the-disk",
-    file: "node/node.ts",
+    file: "engine/node/node.ts",
     from: "watchdog?.due();",
     to: 'group.outbox.waiting > 0 ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
     kinds: ["stalled-disk"],
@@ -396,7 +400,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "unstartable-counts-as-running",
-    file: "scheduler/unpack/operation.ts",
+    file: "engine/scheduler/unpack/operation.ts",
     from: "if (wasUnstartable(ws, op))",
     to: "if (false)",
     kinds: ["unstartable-agent"],
@@ -405,7 +409,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "confirmed-node-votes-on",
-    file: "node/adapters/fencer.ts",
+    file: "engine/node/adapters/fencer.ts",
     from: 'if (action !== "on") this.#expel(record);',
     to: "",
     kinds: ["living-node-confirmed"],
@@ -414,7 +418,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "no-notice-after-a-failure",
-    file: "controller/transition.ts",
+    file: "engine/controller/transition.ts",
     from: 'failed.some((action) => action.kind !== "rsc_op")',
     to: "failed.length > 0",
     kinds: ["role-change-fails"],
@@ -423,12 +427,12 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "tolerance-by-the-wall-clock",
-    file: "fencer/history.ts",
+    file: "engine/fencer/history.ts",
     from: "(this.#witnessed.get(record) ?? -Infinity)",
     to: "record.completedMs",
     also: [
       {
-        file: "fencer/fencer.ts",
+        file: "engine/fencer/fencer.ts",
         from: "recentSuccess(target, action, since)",
         to: "recentSuccess(target, action, this.#context.now.wallMs - toleranceMs)",
       },
@@ -439,7 +443,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "lone-ring-stays-alone",
-    file: "totem/totem.ts",
+    file: "ring/totem/totem.ts",
     from: "decodeMergeDetect(packet)",
     to: "null",
     kinds: ["late-address"],
@@ -449,7 +453,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "hours-read-in-utc",
-    file: "scheduler/model/working-set.ts",
+    file: "engine/scheduler/model/working-set.ts",
     from: "options.localOffset ?? 0",
     to: "0",
     kinds: ["clock-leaps"],
@@ -458,7 +462,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "erased-nodes-stay-away",
-    file: "node/membership.ts",
+    file: "engine/node/membership.ts",
     from: "overwrittenMembers(before, cib, this.nodes(), whole)",
     to: "[]",
     kinds: ["erase"],
@@ -467,12 +471,12 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "exit-reason-taken-as-it-is",
-    file: "controller/history.ts",
+    file: "engine/controller/history.ts",
     from: "plainText(record.exitReason)",
     to: "record.exitReason",
     also: [
       {
-        file: "executor/environment.ts",
+        file: "engine/executor/environment.ts",
         from: "plainText(line.slice(0, LONGEST_EXIT_REASON))",
         to: "line",
       },
@@ -483,7 +487,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "requests-not-checked",
-    file: "node/message-schema.ts",
+    file: "engine/node/message-schema.ts",
     from: "(compiled(schema) as z.ZodType<T>).safeParse(value)",
     to: "{ success: true, data: value }",
     kinds: ["malformed-requests"],
@@ -492,7 +496,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "messages-not-checked",
-    file: "node/group/messages.ts",
+    file: "engine/node/group/messages.ts",
     from: "return read(decoder.decode(payload));",
     to: 'try { return { ok: true, value: JSON.parse(decoder.decode(payload)) }; } catch { return read(""); }',
     kinds: ["malformed-messages"],
@@ -501,7 +505,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "any-ring-number-believed",
-    file: "totem/plausible.ts",
+    file: "ring/totem/plausible.ts",
     from: "return seq - c.ringSeqSeen <= RING_JUMP_MAX && seq < 2 * RING_SEQ_MAX;",
     to: "return true;",
     kinds: ["malformed-packets"],
@@ -510,7 +514,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "deleted-block-fences",
-    file: "scheduler/unpack/operation-failure.ts",
+    file: "engine/scheduler/unpack/operation-failure.ts",
     from: "recorded || meta.get",
     to: "meta.get",
     kinds: ["blocked-deleted"],
@@ -519,7 +523,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "stopped-with-new-parameters",
-    file: "node/history/running-parameters.ts",
+    file: "engine/node/history/running-parameters.ts",
     from: "if (running !== undefined) return withSettingsOf(running, sent);",
     to: "if (running !== undefined) return sent;",
     kinds: ["new-address"],
@@ -528,7 +532,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "refusal-counts-as-success",
-    file: "executor/outcome.ts",
+    file: "engine/executor/outcome.ts",
     from: '    case "ENOSECRETS":',
     to: '    case "EIO":\n return { status: OpStatus.DONE, rc: 0, exitReason: "" };\n case "ENOSECRETS":',
     kinds: ["troubled-systemd"],
@@ -536,7 +540,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "systemd-not-waited-for",
-    file: "executor/executor.ts",
+    file: "engine/executor/executor.ts",
     from: "this.#running.set(job.run, job);",
     to: 'this.#running.set(job.run, job); const late = job.run; if (job.request.agent.class === "systemd") this.#setTimer(job, 4_000, () => this.#runDone(late, { outcome: "timeout", code: 0, stdout: "", stderr: "", runMs: 4_000 }));',
     kinds: ["troubled-systemd"],
@@ -545,7 +549,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "answers-taken-in-order",
-    file: "executor/executor.ts",
+    file: "engine/executor/executor.ts",
     from: "    const job = this.#running.get(run);\n    if (job === undefined) return;\n    this.#running.delete(run);",
     to: '    const job = [...this.#running.values()].find((each) => each.request.agent.class === "systemd" && this.#running.get(run)?.request.agent.class === "systemd") ?? this.#running.get(run);\n    if (job === undefined) return;\n    this.#running.delete(job.run);',
     kinds: ["troubled-systemd"],
@@ -553,7 +557,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "failed-monitor-not-reported",
-    file: "executor/executor.ts",
+    file: "engine/executor/executor.ts",
     from: "if (last?.rc !== verdict.rc || last.status !== verdict.status) {",
     to: "if (last === null) {",
     kinds: ["resource-dies"],
@@ -562,7 +566,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "watchdog-waits-for-the-scheduler",
-    file: "node/node.ts",
+    file: "engine/node/node.ts",
     from: "watchdog?.due();",
     to: 'this.dcState === "S_POLICY_ENGINE" ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
     kinds: ["slow-scheduler"],

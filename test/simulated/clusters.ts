@@ -1,7 +1,7 @@
 /** Small simulated clusters for the controller's tests. */
 
 import { expect } from "bun:test";
-import { type ClusterNode, DesignatedController } from "../../internal/controller/mod.ts";
+import { type ClusterNode, DesignatedController } from "../../internal/engine/controller/mod.ts";
 import { type ClusterOptions, SimulatedCluster } from "../simulator/mod.ts";
 import { place } from "../simulator/remote/configuration.ts";
 

@@ -1,5 +1,5 @@
-import type { LocalCommand, LocalRequest } from "../../internal/node/mod.ts";
-import { printXml } from "../../internal/xml/mod.ts";
+import type { LocalCommand, LocalRequest } from "../../internal/engine/node/mod.ts";
+import { printXml } from "../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 import type { SeededRandom } from "./random.ts";

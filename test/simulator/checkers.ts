@@ -1,7 +1,7 @@
-import { localTime, Ocf, withoutInstance } from "../../internal/base/mod.ts";
-import { cibVersion } from "../../internal/cib/mod.ts";
-import { schedule } from "../../internal/scheduler/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { schedule } from "../../internal/engine/scheduler/mod.ts";
+import { localTime, Ocf, withoutInstance } from "../../internal/foundations/base/mod.ts";
+import { cibVersion } from "../../internal/foundations/cib/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { watchAddress } from "./address-watch.ts";
 import type { Administrator } from "./administrator.ts";
 import { PeerViews } from "./agents/peer-views.ts";

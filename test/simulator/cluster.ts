@@ -1,13 +1,13 @@
-import type { ClusterEvent } from "../../internal/events/mod.ts";
 import type {
   CibCall,
   LocalAnswer,
   LocalCommand,
   LocalReply,
   LocalRequest,
-} from "../../internal/node/mod.ts";
-import { IDLE_NOTE } from "../../internal/node/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/engine/node/mod.ts";
+import { IDLE_NOTE } from "../../internal/engine/node/mod.ts";
+import type { ClusterEvent } from "../../internal/foundations/events/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { answersFor } from "./address-watch.ts";
 import { Devices } from "./devices.ts";
 import { EventQueue } from "./event-queue.ts";

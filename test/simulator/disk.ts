@@ -1,5 +1,5 @@
-import type { Baseline, Lineage, StoredCib } from "../../internal/node/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import type { Baseline, Lineage, StoredCib } from "../../internal/engine/node/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
 import type { SeededRandom } from "./random.ts";
 

@@ -1,5 +1,3 @@
-import { localTime } from "../../internal/base/mod.ts";
-import { upgradeCib } from "../../internal/cib/mod.ts";
 import {
   type LocalAnswer,
   type LocalCommand,
@@ -10,10 +8,12 @@ import {
   type StoredCib,
   Timers,
   watcherOptions,
-} from "../../internal/node/mod.ts";
-import type { RingQuorum } from "../../internal/ports/mod.ts";
-import { lookOf, schedule } from "../../internal/scheduler/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/engine/node/mod.ts";
+import { lookOf, schedule } from "../../internal/engine/scheduler/mod.ts";
+import { localTime } from "../../internal/foundations/base/mod.ts";
+import { upgradeCib } from "../../internal/foundations/cib/mod.ts";
+import type { RingQuorum } from "../../internal/foundations/ports/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { SimulatedChecks } from "./clients/checks.ts";
 import type { HeldCib } from "./disk.ts";
 import type { Machine, MachineContext } from "./machine.ts";

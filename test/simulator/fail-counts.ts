@@ -1,5 +1,5 @@
-import { INFINITY_SCORE, parseScore } from "../../internal/base/mod.ts";
-import { type Element, printXml } from "../../internal/xml/mod.ts";
+import { INFINITY_SCORE, parseScore } from "../../internal/foundations/base/mod.ts";
+import { type Element, printXml } from "../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 

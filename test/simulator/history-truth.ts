@@ -1,5 +1,5 @@
-import { withoutInstance } from "../../internal/base/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { withoutInstance } from "../../internal/foundations/base/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import { type Deed, TIMED_OUT } from "./world.ts";
 

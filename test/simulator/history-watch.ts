@@ -1,4 +1,4 @@
-import type { Element } from "../../internal/xml/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 
 /** The engines compare their CIBs within this time after their rings have met. */

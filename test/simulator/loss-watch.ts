@@ -1,4 +1,4 @@
-import type { Element } from "../../internal/xml/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 
 const LOOK_MS = 1_000;

@@ -1,6 +1,4 @@
-import { ExitCode, type Instant } from "../../internal/base/mod.ts";
-import type { ClusterEvent } from "../../internal/events/mod.ts";
-import type { FenceAgentInfo } from "../../internal/fencer/mod.ts";
+import type { FenceAgentInfo } from "../../internal/engine/fencer/mod.ts";
 import {
   beginLife,
   LIFE_NOTE,
@@ -8,9 +6,11 @@ import {
   type LocalCommand,
   type Node,
   type NodeEffect,
-} from "../../internal/node/mod.ts";
-import type { WatchdogProof } from "../../internal/sbd/mod.ts";
-import { type Element, parseXml } from "../../internal/xml/mod.ts";
+} from "../../internal/engine/node/mod.ts";
+import type { WatchdogProof } from "../../internal/engine/sbd/mod.ts";
+import { ExitCode, type Instant } from "../../internal/foundations/base/mod.ts";
+import type { ClusterEvent } from "../../internal/foundations/events/mod.ts";
+import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { Engine } from "./engine.ts";
 import type { EventQueue } from "./event-queue.ts";

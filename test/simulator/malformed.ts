@@ -1,6 +1,11 @@
 /** What a broken client, peer or network makes of what was right. Never a lie that is well-formed. */
-import type { LocalCommand, LocalRequest } from "../../internal/node/mod.ts";
-import { encodeJoin, MCAST_HEADER_SIZE, PacketType, packetType } from "../../internal/wire/mod.ts";
+import type { LocalCommand, LocalRequest } from "../../internal/engine/node/mod.ts";
+import {
+  encodeJoin,
+  MCAST_HEADER_SIZE,
+  PacketType,
+  packetType,
+} from "../../internal/ring/wire/mod.ts";
 import type { SeededRandom } from "./random.ts";
 
 const node = "nobody";

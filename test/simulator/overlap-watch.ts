@@ -1,4 +1,4 @@
-import type { Element } from "../../internal/xml/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import { steadyMembers } from "./operation-watch.ts";
 import type { Deed } from "./world.ts";
@@ -19,7 +19,7 @@ interface Asked {
 /**
  * Judges transitions that overlap, by what the agents really do. Resources that the configuration ties together
  * never have operations of two transitions under way. An optional order and `batch-limit` hold across transitions.
- * It reads the constraints by itself, so that a mistake in `scheduler/ties.ts` is not repeated here.
+ * It reads the constraints by itself, so that a mistake in `engine/scheduler/ties.ts` is not repeated here.
  */
 export class OverlapWatch {
   readonly #cluster: SimulatedCluster;

@@ -1,4 +1,4 @@
-import type { FenceAgentInfo } from "../../internal/fencer/mod.ts";
+import type { FenceAgentInfo } from "../../internal/engine/fencer/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import { type FenceOrder, IS_OFF } from "./devices.ts";
 

@@ -1,8 +1,8 @@
-import { localTime, withoutInstance } from "../../internal/base/mod.ts";
-import { localDate, propertiesAt } from "../../internal/cib/mod.ts";
-import { leaseMs } from "../../internal/sbd/mod.ts";
-import { schedule } from "../../internal/scheduler/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { leaseMs } from "../../internal/engine/sbd/mod.ts";
+import { schedule } from "../../internal/engine/scheduler/mod.ts";
+import { localTime, withoutInstance } from "../../internal/foundations/base/mod.ts";
+import { localDate, propertiesAt } from "../../internal/foundations/cib/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { FENCE_MS, type SimulatedCluster } from "./cluster.ts";
 import { APP, NIGHTLY } from "./configuration.ts";
 import type { Machine } from "./machine.ts";

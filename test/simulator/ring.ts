@@ -1,4 +1,9 @@
-import type { RingContact, RingEvent, RingMember, Silence } from "../../internal/ports/mod.ts";
+import type {
+  RingContact,
+  RingEvent,
+  RingMember,
+  Silence,
+} from "../../internal/foundations/ports/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
 import type { SeededRandom } from "./random.ts";
 import { ConfFiles } from "./ring/files.ts";

@@ -1,4 +1,4 @@
-import { Element } from "../../internal/xml/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 
 /** Whether two trees would be printed alike, without printing them: attributes in order as well. */
 export function sameText(a: Element, b: Element): boolean {

@@ -1,8 +1,6 @@
 /** SBD in the simulated cluster: the watcher that ships on each machine, and fencing by poison pill. */
 
-import { ok } from "../../internal/base/mod.ts";
-import type { LocalReply } from "../../internal/node/mod.ts";
-import type { Clock } from "../../internal/ports/mod.ts";
+import type { LocalReply } from "../../internal/engine/node/mod.ts";
 import {
   type ClusterReport,
   deliver,
@@ -12,7 +10,9 @@ import {
   Watcher,
   type WatcherPorts,
   type WatcherStatus,
-} from "../../internal/sbd/mod.ts";
+} from "../../internal/engine/sbd/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import type { Clock } from "../../internal/foundations/ports/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import type { FenceOrder } from "./devices.ts";
 import type { Machine } from "./machine.ts";

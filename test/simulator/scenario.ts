@@ -1,4 +1,4 @@
-import { type Element, parseXml } from "../../internal/xml/mod.ts";
+import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
 import { Administrator } from "./administrator.ts";
 import { Checkers } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";

@@ -1,5 +1,5 @@
-import type { RunOutcome, UnitNews } from "../../internal/executor/mod.ts";
-import type { NodeEffect } from "../../internal/node/mod.ts";
+import type { RunOutcome, UnitNews } from "../../internal/engine/executor/mod.ts";
+import type { NodeEffect } from "../../internal/engine/node/mod.ts";
 import type { Machine, MachineContext } from "./machine.ts";
 import type { AgentRun } from "./world.ts";
 

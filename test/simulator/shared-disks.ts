@@ -1,12 +1,12 @@
-import { err, ok, type Result } from "../../internal/base/mod.ts";
-import type { Clock } from "../../internal/ports/mod.ts";
 import {
   create,
   runProgram,
   type SectorPort,
   type SectorRequest,
   type Timeouts,
-} from "../../internal/sbd/mod.ts";
+} from "../../internal/engine/sbd/mod.ts";
+import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
+import type { Clock } from "../../internal/foundations/ports/mod.ts";
 import { EventQueue } from "./event-queue.ts";
 
 const SECTOR = 512;

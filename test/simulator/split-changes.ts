@@ -1,6 +1,6 @@
 /** Both sides of a split are changed, one is fenced, and they meet again: whose changes are left? */
-import { DISCARDED_ATTRIBUTE } from "../../internal/cib/mod.ts";
-import { type Element, printXml } from "../../internal/xml/mod.ts";
+import { DISCARDED_ATTRIBUTE } from "../../internal/foundations/cib/mod.ts";
+import { type Element, printXml } from "../../internal/foundations/xml/mod.ts";
 import { Checkers, whole } from "./checkers.ts";
 import { type ClusterOptions, SimulatedCluster } from "./cluster.ts";
 import { monitor, nvpair, primitive } from "./configuration.ts";

@@ -1,13 +1,13 @@
-import type { MemberPorts } from "../../internal/member/mod.ts";
 import type {
   RingContact,
   RingEvent,
   RingMember,
   RingQuorum,
   Silence,
-} from "../../internal/ports/mod.ts";
-import type { QuorumStatus } from "../../internal/quorum/mod.ts";
-import type { GroupChange } from "../../internal/totem/mod.ts";
+} from "../../internal/foundations/ports/mod.ts";
+import type { MemberPorts } from "../../internal/ring/member/mod.ts";
+import type { QuorumStatus } from "../../internal/ring/quorum/mod.ts";
+import type { GroupChange } from "../../internal/ring/totem/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
 import { malformedPacket } from "./malformed.ts";
 import type { QuorumDevices } from "./qdevice/devices.ts";

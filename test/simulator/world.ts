@@ -1,6 +1,6 @@
-import { Ocf, withoutInstance } from "../../internal/base/mod.ts";
-import type { RunOutcome } from "../../internal/executor/mod.ts";
-import type { NodeEffect } from "../../internal/node/mod.ts";
+import type { RunOutcome } from "../../internal/engine/executor/mod.ts";
+import type { NodeEffect } from "../../internal/engine/node/mod.ts";
+import { Ocf, withoutInstance } from "../../internal/foundations/base/mod.ts";
 import { ClientView } from "./clients/view.ts";
 
 /** How an operation of a resource is to go; what is left out goes well. */

@@ -1,4 +1,4 @@
-import type { TimeZone } from "../../internal/base/mod.ts";
+import type { TimeZone } from "../../internal/foundations/base/mod.ts";
 
 /** A time zone around the moment at which a simulation begins; written out, so that no system's data count. */
 export interface Zone {

@@ -1,9 +1,9 @@
 /** The verdict, and which of its changes the alert reports. */
 import { expect, test } from "bun:test";
-import { bodyOf, subjectOf } from "../../internal/alert/message.ts";
-import { alarmOf, bestAccount, reportOf } from "../../internal/alert/mod.ts";
-import { type Finding, finding, judge, noFacts } from "../../internal/status/mod.ts";
-import { headline } from "../../internal/web/summary.ts";
+import { headline } from "../../internal/frontends/web/summary.ts";
+import { bodyOf, subjectOf } from "../../internal/reports/alert/message.ts";
+import { alarmOf, bestAccount, reportOf } from "../../internal/reports/alert/mod.ts";
+import { type Finding, finding, judge, noFacts } from "../../internal/reports/status/mod.ts";
 
 const FACTS = {
   ...noFacts("running", "node1"),

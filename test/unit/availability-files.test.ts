@@ -2,12 +2,12 @@
 import { afterAll, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import type { Span } from "../../internal/availability/mod.ts";
 import {
   addToMonths,
   lanesIn,
   readMonths,
 } from "../../internal/command-support/availability/files.ts";
+import type { Span } from "../../internal/reports/availability/mod.ts";
 
 const [root, earlier] = [mkdtempSync(`${tmpdir()}/muster-test-`), process.env["MUSTER_ROOT"]];
 afterAll(() => rmSync(root, { recursive: true }));

@@ -1,6 +1,7 @@
 /** The record of availability: its merger, its files, its figures and its table. */
 import { expect, test } from "bun:test";
 import fc from "fast-check";
+import { asMessage } from "../../internal/foundations/messages/mod.ts";
 import {
   byMonth,
   csvOf,
@@ -14,10 +15,9 @@ import {
   reportOf,
   type Span,
   stripOf,
-} from "../../internal/availability/mod.ts";
-import { setupsOf } from "../../internal/availability/setups.ts";
-import { asMessage } from "../../internal/messages/mod.ts";
-import { timelineFactsOf } from "../../internal/timeline/mod.ts";
+} from "../../internal/reports/availability/mod.ts";
+import { setupsOf } from "../../internal/reports/availability/setups.ts";
+import { timelineFactsOf } from "../../internal/reports/timeline/mod.ts";
 
 const BEGIN_MS = Date.UTC(2027, 0, 1);
 const DAY_S = 86_400;

@@ -1,13 +1,13 @@
 /** The page's Chinese for explanations and the timeline. */
 
 import { expect, test } from "bun:test";
-import { editMessage, wordingOf } from "../../internal/changes/mod.ts";
 import { readIncident } from "../../internal/command-support/incident/file.ts";
-import { explainResource } from "../../internal/explain/mod.ts";
-import { chinese, english, type Message } from "../../internal/messages/mod.ts";
-import { schedule } from "../../internal/scheduler/mod.ts";
-import { timelineFactsOf, timelineOf } from "../../internal/timeline/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import { schedule } from "../../internal/engine/scheduler/mod.ts";
+import { editMessage, wordingOf } from "../../internal/foundations/changes/mod.ts";
+import { chinese, english, type Message } from "../../internal/foundations/messages/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
+import { explainResource } from "../../internal/reports/explain/mod.ts";
+import { timelineFactsOf, timelineOf } from "../../internal/reports/timeline/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
 /** The texts that still have two English words in a row, apart from what is quoted. */

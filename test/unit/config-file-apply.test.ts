@@ -1,7 +1,7 @@
 /** Renames, several files, slow and killed applies, and what `--wait` judges. */
 import { expect, test } from "bun:test";
-import { ClusterCopy } from "../../internal/forecast/mod.ts";
-import { setNodePair, setPair } from "../../internal/forecast/pairs.ts";
+import { ClusterCopy } from "../../internal/reports/forecast/mod.ts";
+import { setNodePair, setPair } from "../../internal/reports/forecast/pairs.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { MemoryCluster } from "../harness/config-file.ts";
 import { paperCluster, TIME } from "../harness/paper-cluster.ts";

@@ -1,8 +1,8 @@
 /** An apply does not take the cluster's protection away unasked. */
 
 import { expect, test } from "bun:test";
-import { loadFile } from "../../internal/config-file/format/load.ts";
-import { fillExample } from "../../internal/config-file/mod.ts";
+import { loadFile } from "../../internal/administration/config-file/format/load.ts";
+import { fillExample } from "../../internal/administration/config-file/mod.ts";
 import { MemoryCluster } from "../harness/config-file.ts";
 import { paperCluster } from "../harness/paper-cluster.ts";
 

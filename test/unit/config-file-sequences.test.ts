@@ -1,9 +1,12 @@
 /** Random sequences of files, interrupted at every step, end as the last file alone would. MUSTER_SEEDS sets their number. */
 import { expect, test } from "bun:test";
 import fc from "fast-check";
-import { fingerprint, type Mapping } from "../../internal/config-file/format/data.ts";
-import { setNodePair, setPair } from "../../internal/forecast/pairs.ts";
-import { Element, printXml } from "../../internal/xml/mod.ts";
+import {
+  fingerprint,
+  type Mapping,
+} from "../../internal/administration/config-file/format/data.ts";
+import { Element, printXml } from "../../internal/foundations/xml/mod.ts";
+import { setNodePair, setPair } from "../../internal/reports/forecast/pairs.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { paperCluster } from "../harness/paper-cluster.ts";
 import { addConstraint, GUARD, guard } from "../harness/replicated.ts";

@@ -1,10 +1,10 @@
 /** What programs have written into the configuration survives every file. */
 import { expect, test } from "bun:test";
-import { differenceLines } from "../../internal/config-file/mod.ts";
-import { ClusterCopy } from "../../internal/forecast/mod.ts";
-import { setNodePair } from "../../internal/forecast/pairs.ts";
-import { judge, noFacts } from "../../internal/status/mod.ts";
-import { dangerOf } from "../../internal/web/mod.ts";
+import { differenceLines } from "../../internal/administration/config-file/mod.ts";
+import { dangerOf } from "../../internal/frontends/web/mod.ts";
+import { ClusterCopy } from "../../internal/reports/forecast/mod.ts";
+import { setNodePair } from "../../internal/reports/forecast/pairs.ts";
+import { judge, noFacts } from "../../internal/reports/status/mod.ts";
 import { follow } from "../harness/advice.ts";
 import { MemoryCluster } from "../harness/config-file.ts";
 import { pairs, TIME } from "../harness/paper-cluster.ts";

@@ -4,7 +4,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import Ajv from "ajv";
 import { parse } from "yaml";
-import { applyPlan, exportCluster, jsonSchema } from "../../internal/config-file/mod.ts";
+import {
+  applyPlan,
+  exportCluster,
+  jsonSchema,
+} from "../../internal/administration/config-file/mod.ts";
 import { EMPTY_CIB, MemoryCluster, NO_CLOCK, NO_WAIT } from "../harness/config-file.ts";
 
 const DUMMY = "agent: ocf:pacemaker:Dummy";

@@ -1,19 +1,19 @@
 /** The daily commands on a paper cluster that runs the examples' services. */
 import { expect, test } from "bun:test";
-import { jobBansIn, reportAttribute } from "../../internal/cib/mod.ts";
 import {
   carryOut,
   DAILY_COMMANDS,
   type DailySite,
   NotStarted,
   previewOrder,
-} from "../../internal/daily/mod.ts";
-import { ClusterCopy, setPair } from "../../internal/forecast/mod.ts";
-import { english } from "../../internal/messages/mod.ts";
-import { type Finding, finding, judge } from "../../internal/status/mod.ts";
-import { terminalLines } from "../../internal/web/mod.ts";
-import { snapshotOf } from "../../internal/work/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/administration/daily/mod.ts";
+import { snapshotOf } from "../../internal/administration/work/mod.ts";
+import { jobBansIn, reportAttribute } from "../../internal/foundations/cib/mod.ts";
+import { english } from "../../internal/foundations/messages/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
+import { terminalLines } from "../../internal/frontends/web/mod.ts";
+import { ClusterCopy, setPair } from "../../internal/reports/forecast/mod.ts";
+import { type Finding, finding, judge } from "../../internal/reports/status/mod.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { runningCluster, serviceFile } from "../harness/examples.ts";
 import { TIME } from "../harness/paper-cluster.ts";

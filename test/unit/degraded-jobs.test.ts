@@ -3,8 +3,8 @@
  * None does harm, succeeds with a cluster that is worse than before, or refuses without a reason.
  */
 import { describe, expect, test } from "bun:test";
-import { writeRun } from "../../internal/rolling/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import { writeRun } from "../../internal/administration/rolling/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { type Moment, PaperSite } from "../harness/paper-site.ts";
 import { byHand, drill, RUN, rolling } from "../harness/planned-jobs.ts";

@@ -3,13 +3,13 @@
  * stale data, runs twice, or succeeds while a service is down.
  */
 import { describe, expect, test } from "bun:test";
-import { planDrill } from "../../internal/drill/mod.ts";
-import { orderMove, planMoves } from "../../internal/drill/moves.ts";
-import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
-import { setPair } from "../../internal/forecast/pairs.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf } from "../../internal/status/mod.ts";
-import { snapshotOf } from "../../internal/work/mod.ts";
+import { planDrill } from "../../internal/administration/drill/mod.ts";
+import { orderMove, planMoves } from "../../internal/administration/drill/moves.ts";
+import { snapshotOf } from "../../internal/administration/work/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { ClusterCopy, placementOf } from "../../internal/reports/forecast/mod.ts";
+import { setPair } from "../../internal/reports/forecast/pairs.ts";
+import { factsOf } from "../../internal/reports/status/mod.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { checked, explained, follow } from "../harness/advice.ts";
 import { service, TIME } from "../harness/paper-cluster.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { DeletedResources } from "../../internal/node/history/deleted-resources.ts";
-import { Journal } from "../../internal/node/journal.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
+import { DeletedResources } from "../../internal/engine/node/history/deleted-resources.ts";
+import { Journal } from "../../internal/engine/node/journal.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
 
 function cibOf(configured: string[], inHistory: string[]) {
   const primitives = configured.map((id) => `<primitive id="${id}" class="ocf" type="Dummy"/>`);

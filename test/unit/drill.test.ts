@@ -1,9 +1,9 @@
 import { expect, test } from "bun:test";
-import { fencingPlanLines, planFencing } from "../../internal/drill/fencing.ts";
-import { planDrill } from "../../internal/drill/mod.ts";
-import { movePlanLines, planMoves } from "../../internal/drill/moves.ts";
-import { type Finding, finding } from "../../internal/status/mod.ts";
-import { snapshotOf } from "../../internal/work/mod.ts";
+import { fencingPlanLines, planFencing } from "../../internal/administration/drill/fencing.ts";
+import { planDrill } from "../../internal/administration/drill/mod.ts";
+import { movePlanLines, planMoves } from "../../internal/administration/drill/moves.ts";
+import { snapshotOf } from "../../internal/administration/work/mod.ts";
+import { type Finding, finding } from "../../internal/reports/status/mod.ts";
 import {
   meta,
   type Paper,

@@ -1,11 +1,16 @@
 /** The tables of messages, the event store, and the history of files. */
 import { expect, test } from "bun:test";
-import { type ClusterEvent, parseEvents, record, recorded } from "../../internal/events/mod.ts";
+import {
+  type ClusterEvent,
+  parseEvents,
+  record,
+  recorded,
+} from "../../internal/foundations/events/mod.ts";
+import { CHINESE } from "../../internal/foundations/messages/chinese.ts";
+import { ENGLISH } from "../../internal/foundations/messages/english.ts";
+import { chinese, english, say } from "../../internal/foundations/messages/mod.ts";
 import { eventLine } from "../../internal/host/daemon/event-store.ts";
 import { openLog } from "../../internal/host/daemon/mod.ts";
-import { CHINESE } from "../../internal/messages/chinese.ts";
-import { ENGLISH } from "../../internal/messages/english.ts";
-import { chinese, english, say } from "../../internal/messages/mod.ts";
 import { toolShell } from "../harness/tool-shell.ts";
 import { absences, BEGIN_MS, records, timeline } from "./timeline/records.ts";
 

@@ -4,8 +4,7 @@ import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { OPTIONS, readWishes } from "../../cmd/init/wishes.ts";
-import { parseWords } from "../../internal/command-support/program/mod.ts";
-import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
+import { exampleIds, fillExample } from "../../internal/administration/config-file/mod.ts";
 import {
   addressesOf,
   attemptOf,
@@ -18,7 +17,8 @@ import {
   stepsOf,
   survivalNote,
   wishProblems,
-} from "../../internal/init/mod.ts";
+} from "../../internal/administration/init/mod.ts";
+import { parseWords } from "../../internal/command-support/program/mod.ts";
 
 const wishesOf = (line: string, ...more: string[]) =>
   readWishes(parseWords([...line.split(" "), ...more], OPTIONS), () => null);

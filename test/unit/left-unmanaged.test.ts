@@ -1,16 +1,16 @@
 /** A node shuts down or goes on standby while it runs a resource that is not managed. */
 
 import { expect, test } from "bun:test";
-import { explainResource } from "../../internal/explain/mod.ts";
-import { ClusterCopy, forecastOf } from "../../internal/forecast/mod.ts";
-import { setPair } from "../../internal/forecast/pairs.ts";
-import { english } from "../../internal/messages/mod.ts";
-import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf, judge } from "../../internal/status/mod.ts";
-import type { Line } from "../../internal/timeline/line.ts";
-import { lossesOf } from "../../internal/timeline/losses.ts";
-import { eventOfLine } from "../../internal/timeline/old-logs.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { schedule, unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { english } from "../../internal/foundations/messages/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { explainResource } from "../../internal/reports/explain/mod.ts";
+import { ClusterCopy, forecastOf } from "../../internal/reports/forecast/mod.ts";
+import { setPair } from "../../internal/reports/forecast/pairs.ts";
+import { factsOf, judge } from "../../internal/reports/status/mod.ts";
+import type { Line } from "../../internal/reports/timeline/line.ts";
+import { lossesOf } from "../../internal/reports/timeline/losses.ts";
+import { eventOfLine } from "../../internal/reports/timeline/old-logs.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
 function withUnmanaged(unmanaged: string, fencing = true): Element {

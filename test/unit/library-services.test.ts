@@ -1,6 +1,6 @@
 /** The services for Corosync's libraries: rights, the order of events, and consent to a shutdown. */
 import { expect, test } from "bun:test";
-import { Limits } from "../../internal/base/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 import { named, request } from "../harness/libqb-client.ts";
 import { libraryServices } from "../harness/library-services.ts";
 

@@ -1,10 +1,10 @@
 /** The limits of parsers and of what is kept: each is reached, and then passed by far. */
 import { expect, test } from "bun:test";
-import { Limits, PosixPattern } from "../../internal/base/mod.ts";
-import { History } from "../../internal/fencer/history.ts";
-import type { FenceRecord } from "../../internal/fencer/types.ts";
-import { Element, parseXml } from "../../internal/xml/mod.ts";
-import { Budget } from "../../internal/xml/xpath/budget.ts";
+import { History } from "../../internal/engine/fencer/history.ts";
+import type { FenceRecord } from "../../internal/engine/fencer/types.ts";
+import { Limits, PosixPattern } from "../../internal/foundations/base/mod.ts";
+import { Element, parseXml } from "../../internal/foundations/xml/mod.ts";
+import { Budget } from "../../internal/foundations/xml/xpath/budget.ts";
 
 const attributes = (length: number): string =>
   Array.from({ length }, (_, i) => ` a${i}=""`).join("");

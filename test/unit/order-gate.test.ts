@@ -1,10 +1,10 @@
 /** What the gate refuses a person's daily command: only a harm that the command itself would do. */
 import { expect, test } from "bun:test";
-import { clusterOf, withSurvey, withUnanswered } from "../../internal/check/mod.ts";
-import { ClusterCopy, forecastOf, suppose } from "../../internal/forecast/mod.ts";
-import { type Finding, finding } from "../../internal/status/mod.ts";
-import { firstOf, objections, snapshotOf } from "../../internal/work/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { firstOf, objections, snapshotOf } from "../../internal/administration/work/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { clusterOf, withSurvey, withUnanswered } from "../../internal/reports/check/mod.ts";
+import { ClusterCopy, forecastOf, suppose } from "../../internal/reports/forecast/mod.ts";
+import { type Finding, finding } from "../../internal/reports/status/mod.ts";
 import { TIME } from "../harness/paper-cluster.ts";
 import { replicated } from "../harness/replicated.ts";
 

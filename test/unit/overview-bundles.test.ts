@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf } from "../../internal/status/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { factsOf } from "../../internal/reports/status/mod.ts";
 import { meta, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
 test.each(["Stopped", "Unpromoted"])(

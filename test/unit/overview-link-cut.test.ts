@@ -1,11 +1,11 @@
 import { expect, test } from "bun:test";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
 import {
   type Ring,
   runsOnWhenCutOff,
   spareLinks,
   withNodeNames,
-} from "../../internal/status/mod.ts";
+} from "../../internal/reports/status/mod.ts";
 import { paperCluster, TIME } from "../harness/paper-cluster.ts";
 
 const SPREAD = { medianMs: 0, p99Ms: 0, maxMs: 0 };

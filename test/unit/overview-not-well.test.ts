@@ -1,15 +1,15 @@
 /** Every service is up, and yet the first screen must not say that all is well. */
 
 import { describe, expect, test } from "bun:test";
-import { statesOf } from "../../internal/cib/mod.ts";
-import type { ClusterCopy } from "../../internal/forecast/mod.ts";
-import { setPair } from "../../internal/forecast/pairs.ts";
-import { whatIf } from "../../internal/pcs/mod.ts";
-import { SURVIVES } from "../../internal/qdevice/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { HIDDEN } from "../../internal/secrets/mod.ts";
-import { factsOf, judge, type Ring } from "../../internal/status/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import { whatIf } from "../../internal/administration/pcs/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { statesOf } from "../../internal/foundations/cib/mod.ts";
+import { HIDDEN } from "../../internal/foundations/secrets/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
+import type { ClusterCopy } from "../../internal/reports/forecast/mod.ts";
+import { setPair } from "../../internal/reports/forecast/pairs.ts";
+import { factsOf, judge, type Ring } from "../../internal/reports/status/mod.ts";
+import { SURVIVES } from "../../internal/ring/qdevice/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 import {
   meta,

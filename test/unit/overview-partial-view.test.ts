@@ -1,7 +1,7 @@
 /** What the ACLs hide from a user raises no alarm. */
 import { expect, test } from "bun:test";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf, judgePartialView, type Overview } from "../../internal/status/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { factsOf, judgePartialView, type Overview } from "../../internal/reports/status/mod.ts";
 import { meta, pairs, paperCluster, promotableService, TIME } from "../harness/paper-cluster.ts";
 
 const device = (id: string, hosts: string): string =>

@@ -1,6 +1,7 @@
 /** Planned work and old failures are not critical. */
 import { expect, test } from "bun:test";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
 import {
   acknowledgedIn,
   factsOf,
@@ -9,8 +10,7 @@ import {
   noFacts,
   setAcknowledgement,
   withDueStarts,
-} from "../../internal/status/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/status/mod.ts";
 import { madeUpFacts, resource } from "../harness/overview.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 

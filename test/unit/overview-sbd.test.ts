@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { jsx } from "hono/jsx";
-import { type Facts, Finding, finding, judge } from "../../internal/status/mod.ts";
-import { FencingView, type Frame, render } from "../../internal/web/mod.ts";
+import { FencingView, type Frame, render } from "../../internal/frontends/web/mod.ts";
+import { type Facts, Finding, finding, judge } from "../../internal/reports/status/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 import { CASES, inspected } from "./check/cases.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { whatIf } from "../../internal/pcs/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { type Forecast, predictSplit } from "../../internal/status/mod.ts";
+import { whatIf } from "../../internal/administration/pcs/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { type Forecast, predictSplit } from "../../internal/reports/status/mod.ts";
 import { meta, pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
 const TWO_NODE = "Quorum: 1";

@@ -1,12 +1,12 @@
 /** What the page says of states that a scheduler has made. */
 import { expect, test } from "bun:test";
 import { jsx } from "hono/jsx";
-import { explainResource } from "../../internal/explain/mod.ts";
-import { setPair } from "../../internal/forecast/pairs.ts";
-import { whatIf } from "../../internal/pcs/mod.ts";
-import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf, judge, type Overview, selectHistory } from "../../internal/status/mod.ts";
-import { type Frame, ResourceView, render, WhatIfView } from "../../internal/web/mod.ts";
+import { whatIf } from "../../internal/administration/pcs/mod.ts";
+import { schedule, unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { type Frame, ResourceView, render, WhatIfView } from "../../internal/frontends/web/mod.ts";
+import { explainResource } from "../../internal/reports/explain/mod.ts";
+import { setPair } from "../../internal/reports/forecast/pairs.ts";
+import { factsOf, judge, type Overview, selectHistory } from "../../internal/reports/status/mod.ts";
 import {
   meta,
   type Paper,

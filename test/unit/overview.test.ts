@@ -1,5 +1,7 @@
 import { expect, test } from "bun:test";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../internal/foundations/xml/mod.ts";
+import { terminalLines } from "../../internal/frontends/web/mod.ts";
 import {
   type Facts,
   factsOf,
@@ -8,9 +10,7 @@ import {
   noFacts,
   Outages,
   type ResourceState,
-} from "../../internal/status/mod.ts";
-import { terminalLines } from "../../internal/web/mod.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
+} from "../../internal/reports/status/mod.ts";
 import { madeUpFacts, resource } from "../harness/overview.ts";
 
 const DOWN = { serving: false, instances: [] };

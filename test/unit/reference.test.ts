@@ -2,8 +2,8 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Limits } from "../../internal/base/mod.ts";
-import { CORRECTIONS } from "../../internal/scheduler/mod.ts";
+import { CORRECTIONS } from "../../internal/engine/scheduler/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
 import { byTopic, generatedPages, generatedParts, INNER_LIMITS, MANUAL } from "../reference.ts";
 
 const root = join(import.meta.dir, "../..");
@@ -24,7 +24,7 @@ test("every generated table stands on a page", () => {
 });
 
 test("every limit is explained, and has a row unless it is an inner one; every correction is listed", () => {
-  const comments = byTopic("internal/base/limits.ts").flatMap(([, entries]) => entries);
+  const comments = byTopic("internal/foundations/base/limits.ts").flatMap(([, entries]) => entries);
   expect(comments.filter(([, text]) => text !== "").map(([name]) => name)).toEqual(
     Object.keys(Limits),
   );

@@ -1,10 +1,22 @@
 /** Broken replication is a finding, and keeps a drill from starting or passing. */
 import { expect, test } from "bun:test";
-import { CHECKS, startedCluster } from "../../internal/check/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { type Facts, type Finding, factsOf, finding, judge } from "../../internal/status/mod.ts";
-import { doubtsOf, firstOf, lostSince, objections, snapshotOf } from "../../internal/work/mod.ts";
-import { type Element, parseXml } from "../../internal/xml/mod.ts";
+import {
+  doubtsOf,
+  firstOf,
+  lostSince,
+  objections,
+  snapshotOf,
+} from "../../internal/administration/work/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
+import { CHECKS, startedCluster } from "../../internal/reports/check/mod.ts";
+import {
+  type Facts,
+  type Finding,
+  factsOf,
+  finding,
+  judge,
+} from "../../internal/reports/status/mod.ts";
 import { pairs, TIME } from "../harness/paper-cluster.ts";
 import { addConstraint, GUARD, guard, replicated } from "../harness/replicated.ts";
 

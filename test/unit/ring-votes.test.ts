@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
 import { machineText } from "../../cmd/corosync/quorum-text.ts";
+import { namedVotes } from "../../internal/administration/pcs/mod.ts";
 import { votesOf } from "../../internal/command-support/cluster/ring.ts";
 import type { QuorumAnswer } from "../../internal/host/clients/mod.ts";
-import { namedVotes } from "../../internal/pcs/mod.ts";
 import { replicated } from "../harness/replicated.ts";
 
 const named = (name: string) => ({ name, address: name, addresses: [name] });

@@ -1,8 +1,5 @@
 /** The workers of a rolling restart, on a cluster on paper. */
 import { expect, test } from "bun:test";
-import { ok } from "../../internal/base/mod.ts";
-import { changeSummary } from "../../internal/changes/mod.ts";
-import { ClusterCopy, setNodePair } from "../../internal/forecast/mod.ts";
 import {
   cancelled,
   type Machine,
@@ -14,10 +11,18 @@ import {
   summaryLines,
   work,
   writeRun,
-} from "../../internal/rolling/mod.ts";
-import { type Finding, finding, judge } from "../../internal/status/mod.ts";
-import { firstOf, objections, type Snapshot, snapshotOf } from "../../internal/work/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+} from "../../internal/administration/rolling/mod.ts";
+import {
+  firstOf,
+  objections,
+  type Snapshot,
+  snapshotOf,
+} from "../../internal/administration/work/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import { changeSummary } from "../../internal/foundations/changes/mod.ts";
+import { Element } from "../../internal/foundations/xml/mod.ts";
+import { ClusterCopy, setNodePair } from "../../internal/reports/forecast/mod.ts";
+import { type Finding, finding, judge } from "../../internal/reports/status/mod.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 import { addConstraint, replicated } from "../harness/replicated.ts";
 import { inspected } from "./check/cases.ts";

@@ -3,20 +3,20 @@ import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import {
-  checkCluster,
-  checkFailures,
-  clusterOf,
-  startedCluster,
-} from "../../internal/check/mod.ts";
-import {
   exampleIds,
   haproxyExample,
   nfsExample,
   readWishes,
   serviceExample,
-} from "../../internal/config-file/mod.ts";
-import { ClusterCopy } from "../../internal/forecast/mod.ts";
-import { factsOf, judge } from "../../internal/status/mod.ts";
+} from "../../internal/administration/config-file/mod.ts";
+import {
+  checkCluster,
+  checkFailures,
+  clusterOf,
+  startedCluster,
+} from "../../internal/reports/check/mod.ts";
+import { ClusterCopy } from "../../internal/reports/forecast/mod.ts";
+import { factsOf, judge } from "../../internal/reports/status/mod.ts";
 import { EMPTY_CIB, MemoryCluster } from "../harness/config-file.ts";
 import { TIME } from "../harness/paper-cluster.ts";
 

@@ -3,12 +3,12 @@ import { describe, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { ok, type Result } from "../../internal/base/mod.ts";
-import { runChecks, TAKE_OVER_CHECKS } from "../../internal/check/mod.ts";
+import type { PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
 import { machineFacts } from "../../internal/command-support/pcs/machine.ts";
-import { parseConf } from "../../internal/corosync-conf/mod.ts";
-import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
-import { type Element, parseXml } from "../../internal/xml/mod.ts";
+import { ok, type Result } from "../../internal/foundations/base/mod.ts";
+import { parseConf } from "../../internal/foundations/corosync-conf/mod.ts";
+import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
+import { runChecks, TAKE_OVER_CHECKS } from "../../internal/reports/check/mod.ts";
 import { CIB, COROSYNC, COROSYNC_DEVICE, pcsInWorld, votesText } from "../harness/pcs-world.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
 

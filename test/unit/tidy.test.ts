@@ -1,4 +1,4 @@
-/** Which module may import which, and that the pure modules use nothing non-deterministic. */
+/** The order of the parts, and that the pure modules use nothing non-deterministic. */
 import { describe, expect, test } from "bun:test";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
@@ -6,163 +6,23 @@ import { dirname, join, relative, resolve } from "node:path";
 const root = resolve(import.meta.dir, "../..");
 const internal = join(root, "internal");
 
-const base = ["base", "messages", "events"];
-const xml = [...base, "xml"];
-const cib = [...xml, "cib"];
-const pure = [
-  "scheduler",
-  "controller",
-  "executor",
-  "health",
-  "fencer",
-  "attributes",
-  "totem",
-  "quorum",
-  "qdevice",
+/** The lowest first. A part imports only from itself and from those before it. */
+const PARTS = [
+  "foundations",
+  "ring",
+  "engine",
+  "host",
+  "reports",
+  "administration",
+  "frontends",
+  "command-support",
 ];
-const qdevice = [...base, "corosync-conf", "ports", "qdevice"];
-const member = [...qdevice, "wire", "totem", "quorum", "member"];
-const node = [
-  ...cib,
-  "wire",
-  "corosync-conf",
-  "ports",
-  "sbd",
-  ...pure,
-  "changes",
-  "secrets",
-  "node",
-];
+/** The other parts are pure: they use no clock, randomness, file, socket or process, and import none of these. */
+const IMPURE = ["host", "frontends", "command-support"];
 
-const reading = ["crm-output", "forecast", "explain"];
-
-/** The modules of the commands, the lowest first. Each may import those before it, and every module outside `command-support`. */
-const tools = [
-  "program",
-  "help",
-  "corosync",
-  "crm",
-  "daemon",
-  "sandbox",
-  "packages",
-  "alert",
-  "pcsd",
-  "peers",
-  "pcs",
-  "incident",
-  "cluster",
-  "availability",
-  "settings",
-  "check",
-  "sync",
-  "service-output",
-  "init",
-  "setup",
-  "status",
-  "daily",
-].map((name) => `command-support/${name}`);
-
-/** What each module may import besides itself. */
-const allowed: Record<string, string[]> = {
-  base: [],
-  messages: ["base"],
-  events: ["base", "messages"],
-  xml: base,
-  cib: xml,
-  "corosync-conf": base,
-  wire: base,
-  totem: [...base, "ports", "wire"],
-  quorum: [...base, "wire"],
-  scheduler: [...cib, "health"],
-  controller: cib,
-  executor: [...cib, "ports"],
-  health: [...cib, "ports"],
-  fencer: [...cib, "ports", "sbd"],
-  attributes: cib,
-  ports: base,
-  sbd: [...base, "ports"],
-  qdevice,
-  node,
-  "crm-output": node,
-  forecast: [...node, "crm-output", "postgresql"],
-  explain: [...node, "crm-output", "forecast"],
-  settings: [...base, "secrets"],
-  check: [...node, ...reading, "status", "settings"],
-  pcs: [...node, ...reading, "status", "check", "work", "secrets"],
-  secrets: xml,
-  postgresql: ["base"],
-  init: [...base, "corosync-conf", "fencer", "qdevice", "sbd", "secrets"],
-  changes: [...cib, "secrets"],
-  "config-file": [...cib, "scheduler", "secrets", ...reading, "pcs", "status", "work"],
-  timeline: [...node, ...reading, "secrets"],
-  availability: [...node, ...reading, "status", "timeline"],
-  alert: [...node, ...reading, "status", "timeline"],
-  host: [...node, "postgresql"],
-  member,
-  ring: [...member, "host"],
-  "corosync-ipc": [...member, "host", "ring"],
-  status: [...node, ...reading],
-  work: [...node, ...reading, "status", "check"],
-  daily: [...node, ...reading, "status", "work", "pcs"],
-  drill: [...node, ...reading, "status", "work"],
-  rolling: [...node, ...reading, "status", "work"],
-  api: [
-    ...node,
-    "init",
-    "settings",
-    "rolling",
-    "status",
-    ...reading,
-    "pcs",
-    "host",
-    "web",
-    "timeline",
-    "availability",
-    "config-file",
-  ],
-  web: [...cib, "status", "check", "pcs", "timeline", "availability", "daily", "secrets"],
-};
-
-const outsideTools = Object.keys(allowed);
-for (const [at, name] of tools.entries())
-  allowed[name] = [...outsideTools, ...tools.slice(0, at), "../agents"];
-
-/** `cib`, `host` or `command-support/crm`; for a file outside `internal`, its folder at the top, such as `../cmd`. */
-function moduleOf(file: string): string {
-  return /^(?:command-support\/|\.\.\/)?[^/]+/.exec(relative(internal, file))![0];
-}
-
-/** Modules without clock, random, file, socket or process. */
-const pureModules = new Set([
-  "events",
-  "alert",
-  "availability",
-  "messages",
-  ...reading,
-  "work",
-  "daily",
-  "drill",
-  "rolling",
-  "base",
-  "xml",
-  "cib",
-  "corosync-conf",
-  "wire",
-  "ports",
-  "node",
-  "member",
-  "sbd",
-  "status",
-  "check",
-  "pcs",
-  "timeline",
-  "secrets",
-  "settings",
-  "changes",
-  "config-file",
-  "postgresql",
-  ...pure,
-]);
+/** `engine/scheduler` for each file of that module. */
+const moduleOf = (file: string): string => relative(internal, file).split("/", 2).join("/");
+const partOf = (file: string): string => moduleOf(file).split("/")[0]!;
 
 /** node:crypto is deterministic but for these. */
 const forbidden = [
@@ -205,8 +65,8 @@ function withoutComments(text: string): string {
 describe("boundaries between the modules", () => {
   const files = sources(internal);
 
-  test("every module is known", () => {
-    expect(files.map(moduleOf).filter((name) => !(name in allowed))).toEqual([]);
+  test("every folder is a known part", () => {
+    expect([...new Set(files.map(partOf))].sort()).toEqual(PARTS.toSorted());
   });
 
   /** The imports in `files` that `mayImport` refuses. */
@@ -220,15 +80,35 @@ describe("boundaries between the modules", () => {
     );
   }
 
-  /** Each folder of `host` and `command-support` has an entry of its own. */
   const isEntry = (target: string) =>
-    /^(agents|internal\/(host\/|command-support\/)?[^/]+)\/mod\.ts$/.test(relative(root, target));
+    /^(agents|internal\/[^/]+\/[^/]+)\/mod\.ts$/.test(relative(root, target));
 
   test("imports run downward and through the module's entry", () => {
-    const mayImport = (file: string, target: string) =>
-      moduleOf(target) === moduleOf(file) ||
-      (isEntry(target) && allowed[moduleOf(file)]!.includes(moduleOf(target)));
+    const mayImport = (file: string, target: string) => {
+      const [from, to] = [partOf(file), partOf(target)];
+      // The adapters of `host` share their files; `agents` lies outside and serves the commands.
+      if (moduleOf(target) === moduleOf(file) || (from === "host" && to === "host")) return true;
+      if (to === "..") return isEntry(target) && from === "command-support";
+      const staysPure = IMPURE.includes(from) || !IMPURE.includes(to);
+      return isEntry(target) && staysPure && PARTS.indexOf(to) <= PARTS.indexOf(from);
+    };
     expect(refusedImports(files, mayImport)).toEqual([]);
+  });
+
+  test("no two modules import each other, even through others", () => {
+    const uses = new Map<string, Set<string>>();
+    refusedImports(files, (file, target) => {
+      const [from, to] = [moduleOf(file), moduleOf(target)];
+      if (from !== to && partOf(file) !== "host")
+        uses.set(from, (uses.get(from) ?? new Set()).add(to));
+      return true;
+    });
+    const isInCircle = (name: string): boolean => {
+      const reached = new Set(uses.get(name));
+      for (const each of reached) for (const next of uses.get(each) ?? []) reached.add(next);
+      return reached.has(name);
+    };
+    expect([...uses.keys()].filter(isInCircle)).toEqual([]);
   });
 
   test("a command imports modules, its own folder and the table of commands, but no other command", () => {
@@ -243,7 +123,7 @@ describe("boundaries between the modules", () => {
   test("pure modules touch nothing of the world", () => {
     const bad: string[] = [];
     for (const file of files) {
-      if (!pureModules.has(relative(internal, file).split("/")[0]!)) continue;
+      if (IMPURE.includes(partOf(file))) continue;
       const text = readFileSync(file, "utf8").replace(deterministicImport, "");
       for (const spec of imports(text)) {
         const outside = spec.startsWith("node:") || spec.startsWith("bun");
@@ -260,7 +140,7 @@ describe("boundaries between the modules", () => {
 
   test("the reports match no pattern against a sentence", () => {
     const readers =
-      /^(internal\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group)|command-support\/(alert|cluster|service-output|status))|cmd\/(alert|query|status|top))\//;
+      /^(internal\/((?!command-support\/check)[\w-]+\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group))|command-support\/(cluster|service-output))|cmd\/(alert|query|status|top))\//;
     const sentence = String.raw`(?:\w+\??\.)*(?:text|cause|message)`;
     const parses = new RegExp(
       String.raw`\b${sentence}\??\.(?:startsWith|endsWith|includes|match|matchAll|search)\(|\.(?:test|exec)\(${sentence}\b`,
@@ -271,21 +151,22 @@ describe("boundaries between the modules", () => {
     expect(parsing.sort()).toEqual([
       // Sorts the refusals of pcs, whose wording is the original's.
       "cmd/query/pcs.ts",
-      // Encodes the header of a mail.
-      "internal/alert/message.ts",
-      // Sorts the messages of the scheduler, which have no codes.
-      "internal/check/checks/settings.ts",
-      // Reads the settings of LVM and of the network.
-      "internal/check/needs.ts",
-      // Sorts the messages of the parser of corosync.conf, which have no codes.
-      "internal/check/take-over.ts",
       // Picks an agent's output from the log.
       "internal/command-support/service-output/own.ts",
       // Pads the numbers of a timestamp.
-      "internal/node/alerts/time.ts",
-      "internal/timeline/old-logs.ts",
-      // These two present the refusals of pcs.
-      "internal/web/parts.tsx",
+      "internal/engine/node/alerts/time.ts",
+      // Presents the refusals of pcs.
+      "internal/frontends/web/parts.tsx",
+      // Encodes the header of a mail.
+      "internal/reports/alert/message.ts",
+      // Sorts the messages of the scheduler, which have no codes.
+      "internal/reports/check/checks/settings.ts",
+      // Reads the settings of LVM and of the network.
+      "internal/reports/check/needs.ts",
+      // Sorts the messages of the parser of corosync.conf, which have no codes.
+      "internal/reports/check/take-over.ts",
+      // Reads the logs of releases that recorded no events.
+      "internal/reports/timeline/old-logs.ts",
     ]);
   });
 

@@ -1,7 +1,12 @@
 /** What `--wait` waits for. */
 import { expect, test } from "bun:test";
-import { isAtRest, setNodePair, setPair, touchedSince } from "../../internal/forecast/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import type { Element } from "../../internal/foundations/xml/mod.ts";
+import {
+  isAtRest,
+  setNodePair,
+  setPair,
+  touchedSince,
+} from "../../internal/reports/forecast/mod.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
 /** `slow` has failed on node3, and is being recovered. `front` runs with `web` on node1. */

@@ -1,9 +1,6 @@
 /** The refusals and waits of planned work that the table of degraded clusters does not reach. */
 import { expect, test } from "bun:test";
-import { ok } from "../../internal/base/mod.ts";
-import { type ClusterCopy, setPair } from "../../internal/forecast/mod.ts";
-import { readRun, work, writeRun } from "../../internal/rolling/mod.ts";
-import { judge } from "../../internal/status/mod.ts";
+import { readRun, work, writeRun } from "../../internal/administration/rolling/mod.ts";
 import {
   doubtsOf,
   firstOf,
@@ -14,7 +11,10 @@ import {
   type Snapshot,
   type Step,
   snapshotOf,
-} from "../../internal/work/mod.ts";
+} from "../../internal/administration/work/mod.ts";
+import { ok } from "../../internal/foundations/base/mod.ts";
+import { type ClusterCopy, setPair } from "../../internal/reports/forecast/mod.ts";
+import { judge } from "../../internal/reports/status/mod.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 import { PaperSite } from "../harness/paper-site.ts";

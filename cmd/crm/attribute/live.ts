@@ -1,11 +1,11 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
 import {
   callEngine,
   lastValue,
   ToolError,
   type ToolRun,
 } from "../../../internal/command-support/crm/mod.ts";
-import type { AttributeUpdateCall } from "../../../internal/node/mod.ts";
+import type { AttributeUpdateCall } from "../../../internal/engine/node/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
 
 interface LiveChange {
   command: "query" | "update" | "delete";

@@ -1,6 +1,6 @@
-import type { CibRequest } from "../../../internal/cib/mod.ts";
-import { sanitizeId } from "../../../internal/cib/mod.ts";
-import { Element, xpathLiteral } from "../../../internal/xml/mod.ts";
+import type { CibRequest } from "../../../internal/foundations/cib/mod.ts";
+import { sanitizeId } from "../../../internal/foundations/cib/mod.ts";
+import { Element, xpathLiteral } from "../../../internal/foundations/xml/mod.ts";
 import type { KnownNode } from "../common/node-names.ts";
 
 /** Where in the CIB an attribute lives. */

@@ -1,4 +1,6 @@
 /** What cibadmin has to say about a change beyond its outcome. */
+
+import type { CibSource } from "../../../internal/command-support/crm/mod.ts";
 import {
   applyCibRequest,
   type CibRequest,
@@ -6,9 +8,8 @@ import {
   ordersAgainstGroups,
   upgradeCib,
   validateCib,
-} from "../../../internal/cib/mod.ts";
-import type { CibSource } from "../../../internal/command-support/crm/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 
 const ORDERING = new Set(["rsc_order", "resource_ref", "group"]);
 

@@ -1,4 +1,4 @@
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 /** A version 2 patchset for people: `--` deleted, `++` created, `+ ` changed, `+~` moved. */
 export function patchText(patch: Element): string {

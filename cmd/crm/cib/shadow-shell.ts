@@ -1,7 +1,7 @@
 import { basename } from "node:path";
-import { ExitCode, shellQuote, unhidden } from "../../../internal/base/mod.ts";
 import { isGiven, ToolError, type ToolRun } from "../../../internal/command-support/crm/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
+import { ExitCode, shellQuote, unhidden } from "../../../internal/foundations/base/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
 
 const LEAVE = "Press Ctrl+D to exit the crm_shadow shell";
 

@@ -1,11 +1,11 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
-import type { Access } from "../../../internal/cib/mod.ts";
 import {
   lastValue,
   type ParsedOptions,
   ToolError,
 } from "../../../internal/command-support/crm/mod.ts";
-import { Element, escapeAttribute, printXml } from "../../../internal/xml/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import type { Access } from "../../../internal/foundations/cib/mod.ts";
+import { Element, escapeAttribute, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 export type AccessStyle = "text" | "color" | "namespace";
 
@@ -39,7 +39,7 @@ const COLORS = { write: "\u001b[32m", read: "\u001b[34m", deny: "\u001b[31m" } a
 
 /** The CIB with a mark wherever a user's access becomes another. */
 export async function accessText(cib: Element, user: string, style: AccessStyle): Promise<string> {
-  const { accessOf, accessTo } = await import("../../../internal/cib/mod.ts");
+  const { accessOf, accessTo } = await import("../../../internal/foundations/cib/mod.ts");
   const { namedCaller } = await import("../../../internal/host/os/mod.ts");
   const map = accessOf(cib, user, { always: true, groups: namedCaller(user)?.groups ?? [] });
   const rights: Rights = (element) => (map === null ? "write" : accessTo(map, element));

@@ -1,13 +1,14 @@
 /** Changes by an XPath that does not select an ordinary element. The CIB takes them in another form. */
-import { err, ok, type Result } from "../../../internal/base/mod.ts";
-import { CibFailures, type CibRequest, diffCib } from "../../../internal/cib/mod.ts";
+
 import type { CibRefusal, CibSource } from "../../../internal/command-support/crm/mod.ts";
+import { err, ok, type Result } from "../../../internal/foundations/base/mod.ts";
+import { CibFailures, type CibRequest, diffCib } from "../../../internal/foundations/cib/mod.ts";
 import {
   findAttributes,
   findXPath,
   mayEndInAttribute,
   XPathLimitError,
-} from "../../../internal/xml/mod.ts";
+} from "../../../internal/foundations/xml/mod.ts";
 
 /**
  * The request to send for `request`. Attributes are deleted by a patch, which nodes of every version

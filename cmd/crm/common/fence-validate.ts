@@ -1,6 +1,8 @@
 import { builtinAgents } from "../../../agents/mod.ts";
-import { ExitCode } from "../../../internal/base/mod.ts";
 import { lastValue, ToolError, type ToolRun } from "../../../internal/command-support/crm/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import type { SpawnResult } from "../../../internal/foundations/ports/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
 import {
   baseEnvironment,
   canValidate,
@@ -9,8 +11,6 @@ import {
   spawn,
   validationInput,
 } from "../../../internal/host/agents/mod.ts";
-import type { SpawnResult } from "../../../internal/ports/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
 
 const AGENT_TIMEOUT_MS = 30_000;
 

@@ -3,7 +3,7 @@ import {
   lastValue,
   type ParsedOptions,
 } from "../../../internal/command-support/crm/mod.ts";
-import type { HtmlOptions } from "../../../internal/crm-output/mod.ts";
+import type { HtmlOptions } from "../../../internal/reports/crm-output/mod.ts";
 
 /** What the options of HTML ask for. */
 export function htmlOptions(options: ParsedOptions): HtmlOptions {

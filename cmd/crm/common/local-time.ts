@@ -1,4 +1,4 @@
-import type { DateContext } from "../../../internal/cib/mod.ts";
+import type { DateContext } from "../../../internal/foundations/cib/mod.ts";
 import { localOffset } from "../../../internal/host/os/mod.ts";
 
 /** Now, for reading dates: without a zone they are local. */

@@ -1,8 +1,8 @@
 import { hostname } from "node:os";
-import { ExitCode } from "../../../internal/base/mod.ts";
 import type { CibSource } from "../../../internal/command-support/crm/mod.ts";
 import { ToolError } from "../../../internal/command-support/crm/mod.ts";
 import { callerVariable } from "../../../internal/command-support/program/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
 
 /** A node as the CIB knows it. */
 export interface KnownNode {

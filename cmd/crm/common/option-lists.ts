@@ -1,7 +1,7 @@
-import { ExitCode, PACEMAKER_VERSION } from "../../../internal/base/mod.ts";
-import type { KnownOption } from "../../../internal/cib/mod.ts";
 import { ToolError, type ToolRun } from "../../../internal/command-support/crm/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
+import { ExitCode, PACEMAKER_VERSION } from "../../../internal/foundations/base/mod.ts";
+import type { KnownOption } from "../../../internal/foundations/cib/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
 import { OPTION_LISTS, type OptionList } from "./option-table.ts";
 
 /** Prints the options of a type; `all` adds advanced and deprecated ones to the text. XML has all. */

@@ -5,7 +5,7 @@ import {
   PRIMITIVE_META,
   RENAMED_OPTIONS,
   UNLISTED_OPTIONS,
-} from "../../../internal/cib/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
 
 export interface OptionList {
   /** Name of the list in XML. */

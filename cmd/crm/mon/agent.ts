@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
-import { execStatusText, exitText, unhidden } from "../../../internal/base/mod.ts";
 import { cibPath } from "../../../internal/command-support/crm/mod.ts";
-import type { FenceEvent } from "../../../internal/crm-output/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import { execStatusText, exitText, unhidden } from "../../../internal/foundations/base/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
+import type { FenceEvent } from "../../../internal/reports/crm-output/mod.ts";
 import type { Snapshot } from "./source.ts";
 
 const DONE = "0";

@@ -1,4 +1,4 @@
-import { shellWords } from "../../../internal/base/mod.ts";
+import { shellWords } from "../../../internal/foundations/base/mod.ts";
 
 /** Options of crm_mon 2.1 that only chose the output format, and today's words for them. */
 const FLAGS = new Map([

@@ -1,10 +1,14 @@
-import { countInstances, type StatusReport, timeTexts } from "../../../internal/crm-output/mod.ts";
-import { localOffset } from "../../../internal/host/os/mod.ts";
 import {
   unpackConstraints,
   unpackStatus,
   type WorkingSet,
-} from "../../../internal/scheduler/mod.ts";
+} from "../../../internal/engine/scheduler/mod.ts";
+import { localOffset } from "../../../internal/host/os/mod.ts";
+import {
+  countInstances,
+  type StatusReport,
+  timeTexts,
+} from "../../../internal/reports/crm-output/mod.ts";
 import type { MonitorRequest } from "./request.ts";
 import type { Snapshot } from "./source.ts";
 

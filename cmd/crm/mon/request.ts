@@ -1,12 +1,12 @@
-import { ExitCode, parseDurationMs } from "../../../internal/base/mod.ts";
-import { parseIntervalMs } from "../../../internal/cib/mod.ts";
 import {
   isGiven,
   lastValue,
   ToolError,
   type ToolRun,
 } from "../../../internal/command-support/crm/mod.ts";
-import type { Section, ShowOptions } from "../../../internal/crm-output/mod.ts";
+import { ExitCode, parseDurationMs } from "../../../internal/foundations/base/mod.ts";
+import { parseIntervalMs } from "../../../internal/foundations/cib/mod.ts";
+import type { Section, ShowOptions } from "../../../internal/reports/crm-output/mod.ts";
 import { SectionChoice, type SectionProblem } from "./sections.ts";
 
 /** What crm_mon was asked to show. */

@@ -1,4 +1,4 @@
-import { SECTIONS, type Section } from "../../../internal/crm-output/mod.ts";
+import { SECTIONS, type Section } from "../../../internal/reports/crm-output/mod.ts";
 
 const SUMMARY: Section[] = ["stack", "dc", "times", "counts", "maint-mode"];
 const FENCING: Section[] = ["fencing-failed", "fencing-pending", "fencing-succeeded"];

@@ -1,6 +1,6 @@
 import { out } from "../../../internal/command-support/program/mod.ts";
-import { clusterStatusXml } from "../../../internal/crm-output/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
+import { clusterStatusXml } from "../../../internal/reports/crm-output/mod.ts";
 import { reportOn } from "./render.ts";
 import type { MonitorRequest } from "./request.ts";
 import { takeSnapshot } from "./source.ts";

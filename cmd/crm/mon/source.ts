@@ -1,5 +1,3 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
-import { upgradeCib } from "../../../internal/cib/mod.ts";
 import {
   callEngine,
   cibPath,
@@ -7,8 +5,10 @@ import {
   openCib,
   reasonOf,
 } from "../../../internal/command-support/crm/mod.ts";
-import type { FenceEvent } from "../../../internal/crm-output/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import { upgradeCib } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
+import type { FenceEvent } from "../../../internal/reports/crm-output/mod.ts";
 
 /** Everything that one report is made from. */
 export interface Snapshot {

@@ -1,8 +1,6 @@
 import { builtinAgents } from "../../../agents/mod.ts";
-import { CRM_FEATURE_SET, ExitCode } from "../../../internal/base/mod.ts";
 import type { ToolRun } from "../../../internal/command-support/crm/mod.ts";
 import { exitCodeText, lastValue } from "../../../internal/command-support/crm/mod.ts";
-import { nodesOf } from "../../../internal/crm-output/mod.ts";
 import {
   EXIT_REASON_PREFIX,
   exitReasonOf,
@@ -10,16 +8,18 @@ import {
   nativeAction,
   ocfResult,
   parameterVariables,
-} from "../../../internal/executor/mod.ts";
-import { findAgent, forcedStarts } from "../../../internal/host/agents/mod.ts";
-import type { SpawnResult } from "../../../internal/ports/mod.ts";
+} from "../../../internal/engine/executor/mod.ts";
 import {
   actionMeta,
   configuredOp,
   type Resource,
   resourceParameters,
-} from "../../../internal/scheduler/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/scheduler/mod.ts";
+import { CRM_FEATURE_SET, ExitCode } from "../../../internal/foundations/base/mod.ts";
+import type { SpawnResult } from "../../../internal/foundations/ports/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
+import { findAgent, forcedStarts } from "../../../internal/host/agents/mod.ts";
+import { nodesOf } from "../../../internal/reports/crm-output/mod.ts";
 import { type Agent, runAgent } from "./agents.ts";
 import {
   failure,

@@ -1,7 +1,9 @@
 import { builtinAgents } from "../../../agents/mod.ts";
-import { ExitCode, unhidden } from "../../../internal/base/mod.ts";
 import type { ToolRun } from "../../../internal/command-support/crm/mod.ts";
 import { Verbatim } from "../../../internal/command-support/crm/mod.ts";
+import { ExitCode, unhidden } from "../../../internal/foundations/base/mod.ts";
+import type { SpawnResult } from "../../../internal/foundations/ports/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
 import {
   baseEnvironment,
   environmentWithSecrets,
@@ -15,8 +17,6 @@ import {
   serviceMetadata,
   spawn,
 } from "../../../internal/host/agents/mod.ts";
-import type { SpawnResult } from "../../../internal/ports/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
 import { failure, plainFailure } from "./context.ts";
 import { addList } from "./query.ts";
 

@@ -1,6 +1,6 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
 import type { ToolError } from "../../../internal/command-support/crm/mod.ts";
-import type { LocalFailure } from "../../../internal/node/mod.ts";
+import type { LocalFailure } from "../../../internal/engine/node/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
 import { failure, type ResourceCall } from "./context.ts";
 
 /**

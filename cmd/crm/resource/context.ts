@@ -1,5 +1,3 @@
-import { didYouMean, ExitCode } from "../../../internal/base/mod.ts";
-import { parseIntervalMs, upgradeCib } from "../../../internal/cib/mod.ts";
 import {
   type CibSource,
   exitCodeText,
@@ -9,10 +7,12 @@ import {
   ToolError,
   type ToolRun,
 } from "../../../internal/command-support/crm/mod.ts";
-import { findResource } from "../../../internal/crm-output/mod.ts";
+import type { Node, Resource, WorkingSet } from "../../../internal/engine/scheduler/mod.ts";
+import { didYouMean, ExitCode } from "../../../internal/foundations/base/mod.ts";
+import { parseIntervalMs, upgradeCib } from "../../../internal/foundations/cib/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { localNow } from "../../../internal/host/os/mod.ts";
-import type { Node, Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { findResource } from "../../../internal/reports/crm-output/mod.ts";
 
 /** A crm_resource call: where the CIB is, and what it holds. */
 export interface ResourceCall {
@@ -45,7 +45,7 @@ export async function openResourceCall(
 }
 
 async function workingSet(cib: Element, decide: boolean, explain: boolean): Promise<WorkingSet> {
-  const { schedule, unpackStatus } = await import("../../../internal/scheduler/mod.ts");
+  const { schedule, unpackStatus } = await import("../../../internal/engine/scheduler/mod.ts");
   const upgraded = upgradeCib(cib);
   if (!upgraded.ok) throw failure(ExitCode.CONFIG, "Schema transform failed");
   const options = { ...localNow(), explain, ...(explain ? { rules: "muster" as const } : {}) };

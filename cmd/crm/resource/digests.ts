@@ -1,11 +1,11 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
 import {
   compareAge,
   digestOf,
   digestParameters,
   intervalOf,
-} from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { namedNode, plainFailure, type ResourceCall, requireResource } from "./context.ts";
 
 const KINDS = [

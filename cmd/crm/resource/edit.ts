@@ -1,14 +1,14 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
-import { CibFailures, type CibRequest, sanitizeId } from "../../../internal/cib/mod.ts";
 import {
   exitCodeText,
   isGiven,
   lastValue,
   ToolError,
 } from "../../../internal/command-support/crm/mod.ts";
-import { nodesOf } from "../../../internal/crm-output/mod.ts";
-import { type Resource, resourceParameters } from "../../../internal/scheduler/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
+import { type Resource, resourceParameters } from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import { CibFailures, type CibRequest, sanitizeId } from "../../../internal/foundations/cib/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
+import { nodesOf } from "../../../internal/reports/crm-output/mod.ts";
 import { warnOfSetting } from "../cib/setting-warning.ts";
 import {
   failure,

@@ -1,15 +1,15 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
+import { missingQuorum } from "../../../internal/administration/pcs/mod.ts";
 import { hasPartialView } from "../../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../../internal/command-support/pcs/mod.ts";
 import { lastLinesOf } from "../../../internal/command-support/service-output/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
 import {
   type Explanation,
   explainResource,
   explanationsText,
   fromPartialView,
-} from "../../../internal/explain/mod.ts";
-import { missingQuorum } from "../../../internal/pcs/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/explain/mod.ts";
 import { namedNode, type ResourceCall, requireResource, resourceId } from "./context.ts";
 
 /** `--explain`: where a resource runs, why there, why on no other node, what would change that. */

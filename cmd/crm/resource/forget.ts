@@ -1,16 +1,16 @@
-import { ExitCode, withoutInstance } from "../../../internal/base/mod.ts";
-import { parseIntervalMs } from "../../../internal/cib/mod.ts";
 import { callEngine, lastValue } from "../../../internal/command-support/crm/mod.ts";
-import { offlineFailures } from "../../../internal/controller/mod.ts";
-import type { LocalFailure } from "../../../internal/node/mod.ts";
+import { offlineFailures } from "../../../internal/engine/controller/mod.ts";
+import type { LocalFailure } from "../../../internal/engine/node/mod.ts";
 import {
   type Node,
   nodesByHash,
   primitivesOf,
   type Resource,
   type WorkingSet,
-} from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode, withoutInstance } from "../../../internal/foundations/base/mod.ts";
+import { parseIntervalMs } from "../../../internal/foundations/cib/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {
   failure,

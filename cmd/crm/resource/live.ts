@@ -1,4 +1,3 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
 import type { ToolRun } from "../../../internal/command-support/crm/mod.ts";
 import {
   callEngine,
@@ -6,8 +5,9 @@ import {
   lastValue,
   NOT_CONNECTED,
 } from "../../../internal/command-support/crm/mod.ts";
+import type { LocalAnswer } from "../../../internal/engine/node/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
 import { localNow, within } from "../../../internal/host/os/mod.ts";
-import type { LocalAnswer } from "../../../internal/node/mod.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {
   failure,
@@ -60,7 +60,7 @@ export async function settle(
   const waiting = callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
   const untilEnough = async (): Promise<LocalAnswer<"waitIdle">> => {
     while ((await within(LOOK_AGAIN_MS, waiting)) === null) {
-      const { isAtRest } = await import("../../../internal/forecast/mod.ts");
+      const { isAtRest } = await import("../../../internal/reports/forecast/mod.ts");
       const cib = await readCib();
       if (cib.ok && isAtRest(cib.value, localNow(), only!)) return { ok: true, value: {} };
     }
@@ -87,7 +87,7 @@ export async function waitIdle(tool: ToolRun): Promise<number> {
 
 /** What a wait that ran out was waiting for. */
 async function tellPending(tool: ToolRun): Promise<void> {
-  const { A } = await import("../../../internal/scheduler/mod.ts");
+  const { A } = await import("../../../internal/engine/scheduler/mod.ts");
   const { working } = await openResourceCall(tool, true);
   tool.output.info("Pending actions:");
   for (const { id, key, node, flags, task } of working.actions.toReversed()) {

@@ -1,4 +1,12 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
+import { isGiven, lastValue, ToolError } from "../../../internal/command-support/crm/mod.ts";
+import {
+  type Node,
+  parseRole,
+  type Resource,
+  Role,
+  roleOf,
+} from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
 import {
   addDuration,
   formatDate,
@@ -8,18 +16,10 @@ import {
   parseDuration,
   roleInSchema,
   toEpoch,
-} from "../../../internal/cib/mod.ts";
-import { isGiven, lastValue, ToolError } from "../../../internal/command-support/crm/mod.ts";
-import { nodesOf } from "../../../internal/crm-output/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { localNow } from "../../../internal/host/os/mod.ts";
-import {
-  type Node,
-  parseRole,
-  type Resource,
-  Role,
-  roleOf,
-} from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { nodesOf } from "../../../internal/reports/crm-output/mod.ts";
 import { dateContext } from "../common/local-time.ts";
 import {
   failure,

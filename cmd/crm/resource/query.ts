@@ -1,6 +1,16 @@
-import { ExitCode, execStatusText } from "../../../internal/base/mod.ts";
-import { historiesOf } from "../../../internal/cib/mod.ts";
 import { lastValue, Verbatim } from "../../../internal/command-support/crm/mod.ts";
+import {
+  type Node,
+  parseRole,
+  type Resource,
+  Role,
+  roleOf,
+  sortByAge,
+} from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode, execStatusText } from "../../../internal/foundations/base/mod.ts";
+import { historiesOf } from "../../../internal/foundations/cib/mod.ts";
+import { Element, printXml, Text } from "../../../internal/foundations/xml/mod.ts";
+import { localOffset } from "../../../internal/host/os/mod.ts";
 import {
   currentNode,
   findResource,
@@ -12,17 +22,7 @@ import {
   TextSink,
   timeTexts,
   writeResource,
-} from "../../../internal/crm-output/mod.ts";
-import { localOffset } from "../../../internal/host/os/mod.ts";
-import {
-  type Node,
-  parseRole,
-  type Resource,
-  Role,
-  roleOf,
-  sortByAge,
-} from "../../../internal/scheduler/mod.ts";
-import { Element, printXml, Text } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/crm-output/mod.ts";
 import {
   isQuiet,
   namedNode,

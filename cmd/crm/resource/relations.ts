@@ -1,12 +1,12 @@
-import { ExitCode, formatScore, printable } from "../../../internal/base/mod.ts";
 import {
   type Colocation,
   type LocationConstraint,
   type Resource,
   Role,
   roleName,
-} from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode, formatScore, printable } from "../../../internal/foundations/base/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { isForced, type ResourceCall, requireResource } from "./context.ts";
 
 /** `--constraints` and `--stack`: what places a resource, and what is placed with it. */

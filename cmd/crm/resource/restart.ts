@@ -1,7 +1,7 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
 import { ToolError, temporarily } from "../../../internal/command-support/crm/mod.ts";
-import { type Node, type Resource, Role } from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { type Node, type Resource, Role } from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import {
   namedNode,
   openResourceCall,

@@ -1,12 +1,12 @@
-import { ExitCode } from "../../../internal/base/mod.ts";
-import { fittingSchema, upgradeCib, validateCib } from "../../../internal/cib/mod.ts";
 import {
   openCib,
   readXmlFile,
   readXmlStdin,
   ToolError,
 } from "../../../internal/command-support/crm/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import { fittingSchema, upgradeCib, validateCib } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { Unvalidated } from "../cib/unvalidated.ts";
 
 /** Where a CIB is read from. */

@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { ToolOutput } from "../../../internal/command-support/crm/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { localNow } from "../../../internal/host/os/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
 import { readInput } from "./input.ts";
 
 /** Schedules each CIB of a folder `repeat` times and tells how long it took. */

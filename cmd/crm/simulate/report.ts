@@ -1,4 +1,7 @@
 import type { ToolOutput } from "../../../internal/command-support/crm/mod.ts";
+import type { WorkingSet } from "../../../internal/engine/scheduler/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
+import { localOffset } from "../../../internal/host/os/mod.ts";
 import {
   clusterStatusXml,
   countInstances,
@@ -14,10 +17,7 @@ import {
   transitionXml,
   writeClusterStatus,
   writeTransition,
-} from "../../../internal/crm-output/mod.ts";
-import { localOffset } from "../../../internal/host/os/mod.ts";
-import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/crm-output/mod.ts";
 
 /** What a simulation tells, in text or XML; quiet tells results alone. */
 export class Report {

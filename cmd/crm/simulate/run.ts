@@ -1,19 +1,6 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
-import { ExitCode } from "../../../internal/base/mod.ts";
-import { formatDate, fromEpoch, parseDate, toEpoch } from "../../../internal/cib/mod.ts";
 import { ToolError } from "../../../internal/command-support/crm/mod.ts";
 import { writeUserFile } from "../../../internal/command-support/program/mod.ts";
-import {
-  AmbiguousNode,
-  hasInjections,
-  type Injections,
-  inject,
-  type Section,
-  simulateTransition,
-  UnknownNode,
-} from "../../../internal/crm-output/mod.ts";
-import { compressedFor } from "../../../internal/host/files/mod.ts";
-import { localNow } from "../../../internal/host/os/mod.ts";
 import {
   decide,
   type Rules,
@@ -22,8 +9,26 @@ import {
   schedule,
   unpackStatus,
   withReadingMarks,
-} from "../../../internal/scheduler/mod.ts";
-import { type Element, printXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/scheduler/mod.ts";
+import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import {
+  formatDate,
+  fromEpoch,
+  parseDate,
+  toEpoch,
+} from "../../../internal/foundations/cib/mod.ts";
+import { type Element, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { compressedFor } from "../../../internal/host/files/mod.ts";
+import { localNow } from "../../../internal/host/os/mod.ts";
+import {
+  AmbiguousNode,
+  hasInjections,
+  type Injections,
+  inject,
+  type Section,
+  simulateTransition,
+  UnknownNode,
+} from "../../../internal/reports/crm-output/mod.ts";
 import { dateContext } from "../common/local-time.ts";
 import type { Report } from "./report.ts";
 

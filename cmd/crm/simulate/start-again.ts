@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import { type Tuning, tuned } from "../../../internal/base/mod.ts";
+import { type Tuning, tuned } from "../../../internal/foundations/base/mod.ts";
 
 /**
  * When garbage is collected. A middling input is held to a small heap, since the program itself

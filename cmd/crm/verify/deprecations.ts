@@ -1,7 +1,7 @@
-import { parseBoolean } from "../../../internal/base/mod.ts";
-import { parseIntervalMs } from "../../../internal/cib/mod.ts";
-import type { Node, Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import type { Node, Resource, WorkingSet } from "../../../internal/engine/scheduler/mod.ts";
+import { parseBoolean } from "../../../internal/foundations/base/mod.ts";
+import { parseIntervalMs } from "../../../internal/foundations/cib/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 
 const ROLE_ATTRIBUTES = ["role", "rsc-role", "with-rsc-role"];
 const WITH_DEFAULT = ["is-managed", "resource-stickiness", "migration-threshold", "target-role"];

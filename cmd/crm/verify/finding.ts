@@ -1,4 +1,4 @@
-import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
+import type { WorkingSet } from "../../../internal/engine/scheduler/mod.ts";
 
 export type Finding = WorkingSet["messages"][number];
 

@@ -1,18 +1,18 @@
 import {
-  INFINITY_SCORE,
-  isTrue,
-  NEWEST_KNOWN_FEATURE_SET,
-  parseBoolean,
-} from "../../../internal/base/mod.ts";
-import { isNewerFeatureSet, resolveReference } from "../../../internal/cib/mod.ts";
-import {
   type Colocation,
   parseRole,
   type Resource,
   Role,
   type WorkingSet,
-} from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/scheduler/mod.ts";
+import {
+  INFINITY_SCORE,
+  isTrue,
+  NEWEST_KNOWN_FEATURE_SET,
+  parseBoolean,
+} from "../../../internal/foundations/base/mod.ts";
+import { isNewerFeatureSet, resolveReference } from "../../../internal/foundations/cib/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { error, type Finding, warning } from "./finding.ts";
 
 /** Settings that make no sense where they stand, and that the scheduler passes over without a word. */

@@ -1,5 +1,5 @@
-import { parseScore } from "../../../internal/base/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { parseScore } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { error, type Finding, warning } from "./finding.ts";
 
 /** What any schema would refuse, in a CIB that names none and where the scheduler says nothing. */

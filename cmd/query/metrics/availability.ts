@@ -1,6 +1,6 @@
-import { reportOf } from "../../../internal/availability/mod.ts";
 import { quickLanes } from "../../../internal/command-support/availability/mod.ts";
-import { metric, type Overview, type Sample } from "../../../internal/status/mod.ts";
+import { reportOf } from "../../../internal/reports/availability/mod.ts";
+import { metric, type Overview, type Sample } from "../../../internal/reports/status/mod.ts";
 
 const DAY_MS = 86_400_000;
 const PERIOD_DAYS = [1, 7, 30];

@@ -6,9 +6,9 @@ import {
   required,
 } from "../../../internal/command-support/cluster/mod.ts";
 import { keepChecked } from "../../../internal/command-support/status/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
 import { Paths, readDefaults } from "../../../internal/host/os/mod.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { absent, metric, type Sample } from "../../../internal/status/mod.ts";
+import { absent, metric, type Sample } from "../../../internal/reports/status/mod.ts";
 import { availabilityMetrics } from "./availability.ts";
 import { engineMetrics } from "./engine.ts";
 import { healthMetrics } from "./health.ts";

@@ -1,7 +1,7 @@
 import { PATIENT } from "../../../internal/command-support/cluster/mod.ts";
+import type { ClusterInfo } from "../../../internal/engine/node/mod.ts";
+import type { WorkingSet } from "../../../internal/engine/scheduler/mod.ts";
 import { callEngine } from "../../../internal/host/clients/mod.ts";
-import type { ClusterInfo } from "../../../internal/node/mod.ts";
-import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
 import {
   type Fencing,
   factsOf,
@@ -9,7 +9,7 @@ import {
   metric,
   type Sample,
   withinSight,
-} from "../../../internal/status/mod.ts";
+} from "../../../internal/reports/status/mod.ts";
 
 /** Our own metrics of services, operations, transitions and fencing. */
 export async function engineMetrics(working: WorkingSet): Promise<string> {

@@ -5,7 +5,7 @@ import {
   ServiceState,
   VERDICT_CODES,
   verdictOf,
-} from "../../../internal/status/mod.ts";
+} from "../../../internal/reports/status/mod.ts";
 
 const PARTS = ["services", "redundancy", "visibility"] as const;
 const SEVERITIES = ["critical", "warning", "notice"];

@@ -1,17 +1,22 @@
 /** ha_cluster_exporter's `pacemaker` metrics, from the XML that crm_mon would give it. */
-import { INFINITY_SCORE, parseScore, withoutInstance } from "../../../internal/base/mod.ts";
+
+import type { WorkingSet } from "../../../internal/engine/scheduler/mod.ts";
+import {
+  INFINITY_SCORE,
+  parseScore,
+  withoutInstance,
+} from "../../../internal/foundations/base/mod.ts";
+import { shownAttribute } from "../../../internal/foundations/secrets/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
+import { localOffset } from "../../../internal/host/os/mod.ts";
 import {
   attributesXml,
   historyXml,
   nodesXml,
   resourcesXml,
   timeTexts,
-} from "../../../internal/crm-output/mod.ts";
-import { localOffset } from "../../../internal/host/os/mod.ts";
-import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
-import { shownAttribute } from "../../../internal/secrets/mod.ts";
-import { metric, type Sample } from "../../../internal/status/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/crm-output/mod.ts";
+import { metric, type Sample } from "../../../internal/reports/status/mod.ts";
 
 const PREFIX = "ha_cluster_pacemaker";
 const NODE_FLAGS = [

@@ -1,4 +1,4 @@
-import { metric, type Overview, type Sample } from "../../../internal/status/mod.ts";
+import { metric, type Overview, type Sample } from "../../../internal/reports/status/mod.ts";
 
 /** A replica whose agent does not measure something has no sample for it. */
 export function replicationMetrics({ resources }: Overview): string {

@@ -1,4 +1,9 @@
-import { brokenLinks, metric, type Ring, type Sample } from "../../../internal/status/mod.ts";
+import {
+  brokenLinks,
+  metric,
+  type Ring,
+  type Sample,
+} from "../../../internal/reports/status/mod.ts";
 
 const PREFIX = "ha_cluster_corosync";
 

@@ -2,11 +2,11 @@
 
 import { existsSync, readdirSync } from "node:fs";
 import { PATIENCE_MS } from "../../../internal/command-support/cluster/mod.ts";
+import { isWatching } from "../../../internal/engine/sbd/mod.ts";
 import { ownCommand } from "../../../internal/host/agents/mod.ts";
 import { Paths, readDefaults, underRoot } from "../../../internal/host/os/mod.ts";
 import { machineClockMs, watcherStatusFile } from "../../../internal/host/sbd/mod.ts";
-import { isWatching } from "../../../internal/sbd/mod.ts";
-import { metric, type Sample } from "../../../internal/status/mod.ts";
+import { metric, type Sample } from "../../../internal/reports/status/mod.ts";
 
 /** Null when the tool fails. One that waits for a dead disk may outlive its kill, and is left behind. */
 function outputOf(...argv: string[]): Promise<string | null> {

@@ -1,9 +1,9 @@
 /** Sends a report to a web address or a mail address. */
 
-import { formatOf, mailOf, type Report } from "../../alert/mod.ts";
-import { err, ok, printable, type Result } from "../../base/mod.ts";
-import { mailAddress, mailServer, type Recipient, webAddress } from "../../node/mod.ts";
-import { lineWithoutSecrets } from "../../secrets/mod.ts";
+import { mailAddress, mailServer, type Recipient, webAddress } from "../../engine/node/mod.ts";
+import { err, ok, printable, type Result } from "../../foundations/base/mod.ts";
+import { lineWithoutSecrets } from "../../foundations/secrets/mod.ts";
+import { formatOf, mailOf, type Report } from "../../reports/alert/mod.ts";
 import { LONGEST_REASON, request } from "./request.ts";
 import { sendByProgram } from "./sendmail.ts";
 import { sendBySmtp } from "./smtp.ts";

@@ -1,8 +1,8 @@
 /** One HTTP request of the alert, with the alert's own proxy and certificate authority. */
 import { readFileSync, statSync } from "node:fs";
 import { getCACertificates } from "node:tls";
-import { err, ok, type Result } from "../../base/mod.ts";
-import { type Recipient, webAddress } from "../../node/mod.ts";
+import { type Recipient, webAddress } from "../../engine/node/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
 
 export const TIMEOUT_MS = 15_000;
 export const LONGEST_REASON = 300;

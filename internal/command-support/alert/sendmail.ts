@@ -1,11 +1,11 @@
 /** Gives one mail to this node's own mail program. */
 import { realpathSync } from "node:fs";
-import { err, ok, printable, type Result } from "../../base/mod.ts";
-import { isAmongUnits, unitsOfAgent } from "../../check/mod.ts";
+import { err, ok, printable, type Result } from "../../foundations/base/mod.ts";
+import type { SpawnResult } from "../../foundations/ports/mod.ts";
 import { baseEnvironment, spawn } from "../../host/agents/mod.ts";
 import { clusterOwner, rootPrefix } from "../../host/os/mod.ts";
-import type { SpawnResult } from "../../ports/mod.ts";
-import type { Overview } from "../../status/mod.ts";
+import { isAmongUnits, unitsOfAgent } from "../../reports/check/mod.ts";
+import type { Overview } from "../../reports/status/mod.ts";
 import { packagesOf } from "../packages/mod.ts";
 import { LONGEST_REASON, TIMEOUT_MS } from "./request.ts";
 

@@ -2,11 +2,11 @@
 import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
 import { hostname } from "node:os";
-import { err, ok, printable, type Result, settingsText } from "../../base/mod.ts";
+import { type MailServer, mailAddress, type Recipient } from "../../engine/node/mod.ts";
+import { err, ok, printable, type Result, settingsText } from "../../foundations/base/mod.ts";
+import { Sought } from "../../foundations/secrets/mod.ts";
 import { readRegular } from "../../host/files/mod.ts";
 import { underRoot, within } from "../../host/os/mod.ts";
-import { type MailServer, mailAddress, type Recipient } from "../../node/mod.ts";
-import { Sought } from "../../secrets/mod.ts";
 import { authorities, LONGEST_REASON, TIMEOUT_MS } from "./request.ts";
 
 /** No option names this file, or the right to change an alert would be a right to send any file's content. */

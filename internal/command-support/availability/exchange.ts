@@ -1,8 +1,8 @@
 /** The nodes tell each other what they have seen. A month that both have alike is not sent. */
 import { hash } from "node:crypto";
 import { z } from "zod";
-import { type Lanes, MONTHS_KEPT, printLanes } from "../../availability/mod.ts";
-import { type Availability, Problem, type RecordRequest } from "../../status/mod.ts";
+import { type Lanes, MONTHS_KEPT, printLanes } from "../../reports/availability/mod.ts";
+import { type Availability, Problem, type RecordRequest } from "../../reports/status/mod.ts";
 import { callersReadAccess } from "../cluster/mod.ts";
 import { otherMembers } from "../incident/mod.ts";
 import { askNode } from "../peers/mod.ts";

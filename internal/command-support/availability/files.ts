@@ -1,6 +1,8 @@
 /** This node's copy of the record: one file for each month, and one that says how far its own events are in them. */
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { inClusterFolder, readRegular, writeAtomic } from "../../host/files/mod.ts";
+import { giveToCluster, Paths, underRoot } from "../../host/os/mod.ts";
 import {
   byMonth,
   clip,
@@ -13,9 +15,7 @@ import {
   periodOfMonth,
   printLanes,
   rounded,
-} from "../../availability/mod.ts";
-import { inClusterFolder, readRegular, writeAtomic } from "../../host/files/mod.ts";
-import { giveToCluster, Paths, underRoot } from "../../host/os/mod.ts";
+} from "../../reports/availability/mod.ts";
 
 const POSITION = "position";
 

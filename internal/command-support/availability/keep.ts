@@ -1,5 +1,5 @@
 /** Adds this node's events and the other nodes' records to the files. The engine starts this from time to time. */
-import { DOUBT_MS, observe } from "../../availability/mod.ts";
+import { DOUBT_MS, observe } from "../../reports/availability/mod.ts";
 import { readOverview } from "../cluster/mod.ts";
 import { askOthers } from "./exchange.ts";
 import { addToMonths, readPosition, writePosition } from "./files.ts";

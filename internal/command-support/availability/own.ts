@@ -1,9 +1,10 @@
 /** What this node has seen since it last added to its files. */
-import { clip, type Lanes, merge, observe, type Witness } from "../../availability/mod.ts";
+
 import { lastProbeMs } from "../../host/engine/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import type { Overview } from "../../status/mod.ts";
-import { timelineFactsOf } from "../../timeline/mod.ts";
+import { clip, type Lanes, merge, observe, type Witness } from "../../reports/availability/mod.ts";
+import type { Overview } from "../../reports/status/mod.ts";
+import { timelineFactsOf } from "../../reports/timeline/mod.ts";
 import { callersReadAccess } from "../cluster/mod.ts";
 import { engineName, type Logged, readLogs, recentPart } from "../incident/mod.ts";
 import { lanesIn, type Period, readMonths, readPosition } from "./files.ts";

@@ -1,13 +1,21 @@
 /** The record of all nodes together. Every node gets the same, as long as the same nodes answer. */
-import { clip, type Lanes, merge, namesIn, printLanes, reportOf } from "../../availability/mod.ts";
-import { servicesOf } from "../../cib/mod.ts";
+
+import { servicesOf } from "../../foundations/cib/mod.ts";
+import { parseXml } from "../../foundations/xml/mod.ts";
+import {
+  clip,
+  type Lanes,
+  merge,
+  namesIn,
+  printLanes,
+  reportOf,
+} from "../../reports/availability/mod.ts";
 import {
   type Availability,
   type AvailabilityRequest,
   type History,
   Problem,
-} from "../../status/mod.ts";
-import { parseXml } from "../../xml/mod.ts";
+} from "../../reports/status/mod.ts";
 import { askOthers, requireWholeView } from "./exchange.ts";
 import { lanesIn, readMonths } from "./files.ts";
 import { latestLanes, thoroughWitness } from "./own.ts";

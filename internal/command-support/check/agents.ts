@@ -1,9 +1,16 @@
 /** Looks at this node's agents and units, and has agents validate their parameters. */
 import { availableParallelism } from "node:os";
 import { builtinAgents } from "../../../agents/mod.ts";
-import { CRM_FEATURE_SET, md5, Ocf, plainText } from "../../base/mod.ts";
-import type { AgentState, AgentStates, NodeReport, Validation } from "../../check/mod.ts";
-import { type AgentId, agentEnvironment, exitReasonOf, unitName } from "../../executor/mod.ts";
+import { loadAgent, parseAgentName } from "../../administration/pcs/mod.ts";
+import {
+  type AgentId,
+  agentEnvironment,
+  exitReasonOf,
+  unitName,
+} from "../../engine/executor/mod.ts";
+import { CRM_FEATURE_SET, md5, Ocf, plainText } from "../../foundations/base/mod.ts";
+import type { SpawnRequest, SpawnResult } from "../../foundations/ports/mod.ts";
+import { HIDDEN, outputWithoutSecrets } from "../../foundations/secrets/mod.ts";
 import {
   baseEnvironment,
   environmentWithSecrets,
@@ -13,9 +20,7 @@ import {
   spawn,
 } from "../../host/agents/mod.ts";
 import { textOrEmpty, underRoot } from "../../host/os/mod.ts";
-import { loadAgent, parseAgentName } from "../../pcs/mod.ts";
-import type { SpawnRequest, SpawnResult } from "../../ports/mod.ts";
-import { HIDDEN, outputWithoutSecrets } from "../../secrets/mod.ts";
+import type { AgentState, AgentStates, NodeReport, Validation } from "../../reports/check/mod.ts";
 import { agentCatalog } from "../pcs/mod.ts";
 import { type ShownUnit, showUnits } from "./units.ts";
 

@@ -1,9 +1,9 @@
 /** The daemons that run on this node. They can be older than the installed executable. */
 import { existsSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import { basename } from "node:path";
-import { VERSION } from "../../base/mod.ts";
-import type { NodeReport } from "../../check/mod.ts";
+import { VERSION } from "../../foundations/base/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
+import type { NodeReport } from "../../reports/check/mod.ts";
 import { installed } from "../packages/mod.ts";
 
 type Daemons = NonNullable<NodeReport["daemons"]>;

@@ -1,5 +1,6 @@
 /** Looks at where the services on this node keep data. It never touches a remote file system, whose server may be lost. */
 import { readdirSync, readlinkSync, statSync } from "node:fs";
+import { rootPrefix, statFields, textOrEmpty, within } from "../../host/os/mod.ts";
 import {
   type DataWatch,
   localFolders,
@@ -7,8 +8,7 @@ import {
   parseMounts,
   type SeenProcess,
   stateFoldersIn,
-} from "../../check/mod.ts";
-import { rootPrefix, statFields, textOrEmpty, within } from "../../host/os/mod.ts";
+} from "../../reports/check/mod.ts";
 import { installed, type Package } from "../packages/mod.ts";
 import { type ShownUnit, showUnits } from "./units.ts";
 

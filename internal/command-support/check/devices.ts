@@ -1,6 +1,5 @@
 /** Asks fence devices about nodes. It never sends an action that switches anything. */
 import { builtinAgents } from "../../../agents/mod.ts";
-import type { DeviceAnswer, NodePlan } from "../../check/mod.ts";
 import {
   agentInput,
   type FenceAgentInfo,
@@ -10,7 +9,8 @@ import {
   onlyObserves,
   parseHostList,
   portOf,
-} from "../../fencer/mod.ts";
+} from "../../engine/fencer/mod.ts";
+import type { SpawnResult } from "../../foundations/ports/mod.ts";
 import {
   baseEnvironment,
   findAgent,
@@ -18,7 +18,7 @@ import {
   METADATA_INPUT,
   readFenceInfo,
 } from "../../host/agents/mod.ts";
-import type { SpawnResult } from "../../ports/mod.ts";
+import type { DeviceAnswer, NodePlan } from "../../reports/check/mod.ts";
 import { reasonOf, run, withoutSecrets } from "./agents.ts";
 
 /** The exit code of `status` for a plug that is off. */

@@ -1,15 +1,15 @@
 /** The two files that describe a cluster, as this node has them or as the user names them. */
-import { err, ok, type Result, settingsText } from "../../base/mod.ts";
-import type { Facts } from "../../check/mod.ts";
+import { err, ok, type Result, settingsText } from "../../foundations/base/mod.ts";
 import {
   type ConfSection,
   type CorosyncConfig,
   parseConf,
   readConfUnresolved,
-} from "../../corosync-conf/mod.ts";
+} from "../../foundations/corosync-conf/mod.ts";
+import { decodeXml, type Element, parseXml } from "../../foundations/xml/mod.ts";
 import { decompressed } from "../../host/files/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import { decodeXml, type Element, parseXml } from "../../xml/mod.ts";
+import type { Facts } from "../../reports/check/mod.ts";
 import { machineFacts } from "../pcs/mod.ts";
 import { fileErrorText, readUserFile } from "../program/mod.ts";
 

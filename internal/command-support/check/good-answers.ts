@@ -3,11 +3,16 @@
  * answered well, which a change need not repeat, and the failed validations that a run has disproved.
  */
 import { readFileSync } from "node:fs";
-import { md5 } from "../../base/mod.ts";
-import { type DeviceAnswer, gist, type NodePlan, type NodeReport } from "../../check/mod.ts";
+import type { WorkingSet } from "../../engine/scheduler/mod.ts";
+import { md5 } from "../../foundations/base/mod.ts";
 import { writeAtomic } from "../../host/files/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import type { WorkingSet } from "../../scheduler/mod.ts";
+import {
+  type DeviceAnswer,
+  gist,
+  type NodePlan,
+  type NodeReport,
+} from "../../reports/check/mod.ts";
 import { validate } from "./agents.ts";
 import { askDevices } from "./devices.ts";
 

@@ -1,6 +1,10 @@
 /** One whole check: asks the nodes, runs the table, and gives the result to all nodes. */
 
-import { ok } from "../../base/mod.ts";
+import { runOnCopy } from "../../administration/pcs/mod.ts";
+import type { Site } from "../../administration/work/mod.ts";
+import { ok } from "../../foundations/base/mod.ts";
+import { callEngine } from "../../host/clients/mod.ts";
+import { rootPrefix } from "../../host/os/mod.ts";
 import {
   assumptionsOf,
   type Cluster,
@@ -20,10 +24,7 @@ import {
   withSurvey,
   withTriedAdvice,
   withUnanswered,
-} from "../../check/mod.ts";
-import { callEngine } from "../../host/clients/mod.ts";
-import { rootPrefix } from "../../host/os/mod.ts";
-import { runOnCopy } from "../../pcs/mod.ts";
+} from "../../reports/check/mod.ts";
 import {
   acknowledgementOf,
   brokenLinks,
@@ -31,8 +32,7 @@ import {
   finding,
   isOfCheck,
   judge,
-} from "../../status/mod.ts";
-import type { Site } from "../../work/mod.ts";
+} from "../../reports/status/mod.ts";
 import {
   faultsAge,
   hasRecentAnswers,

@@ -1,9 +1,9 @@
 /** Looks up on this node what the resources name: paths, users and network interfaces. */
 import { lstat, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { type Need, type NodeReport, needKey } from "../../check/mod.ts";
 import { baseEnvironment } from "../../host/agents/mod.ts";
 import { underRoot, within } from "../../host/os/mod.ts";
+import { type Need, type NodeReport, needKey } from "../../reports/check/mod.ts";
 import { run } from "./agents.ts";
 
 /** The exit code of getent for a name that does not exist. */

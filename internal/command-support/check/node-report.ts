@@ -6,7 +6,18 @@ import { readFileSync, statfsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { isIP } from "node:net";
 import { hostname } from "node:os";
-import { VERSION } from "../../base/mod.ts";
+import { readSettings, splitDevices, timeoutsInDump } from "../../engine/sbd/mod.ts";
+import { unpackConstraints, unpackStatus } from "../../engine/scheduler/mod.ts";
+import { VERSION } from "../../foundations/base/mod.ts";
+import {
+  addressNames,
+  type ConfSection,
+  confFingerprint,
+} from "../../foundations/corosync-conf/mod.ts";
+import { Element } from "../../foundations/xml/mod.ts";
+import { isExecutable } from "../../host/agents/mod.ts";
+import { callEngine } from "../../host/clients/mod.ts";
+import { isVirtualMachine, Paths, rootPrefix, underRoot, within } from "../../host/os/mod.ts";
 import {
   BOOT_PATHS,
   BROKER_CHECKS,
@@ -16,15 +27,8 @@ import {
   runChecks,
   STORAGE_CHECKS,
   TAKE_OVER_CHECKS,
-} from "../../check/mod.ts";
-import { addressNames, type ConfSection, confFingerprint } from "../../corosync-conf/mod.ts";
-import { isExecutable } from "../../host/agents/mod.ts";
-import { callEngine } from "../../host/clients/mod.ts";
-import { isVirtualMachine, Paths, rootPrefix, underRoot, within } from "../../host/os/mod.ts";
-import { readSettings, splitDevices, timeoutsInDump } from "../../sbd/mod.ts";
-import { unpackConstraints, unpackStatus } from "../../scheduler/mod.ts";
-import type { Questions } from "../../status/mod.ts";
-import { Element } from "../../xml/mod.ts";
+} from "../../reports/check/mod.ts";
+import type { Questions } from "../../reports/status/mod.ts";
 import { mailProgram, mailUnits } from "../alert/mod.ts";
 import { now, PATIENT } from "../cluster/mod.ts";
 import { installed, packagesOfUnits } from "../packages/mod.ts";

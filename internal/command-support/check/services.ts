@@ -1,9 +1,9 @@
 /** Looks at what this node's services need besides their agents: their files and their disks. */
 
 import { existsSync } from "node:fs";
-import { isErasedBroker, type NodePlan, type NodeReport } from "../../check/mod.ts";
 import { baseEnvironment } from "../../host/agents/mod.ts";
 import { rootPrefix, within } from "../../host/os/mod.ts";
+import { isErasedBroker, type NodePlan, type NodeReport } from "../../reports/check/mod.ts";
 import { installed } from "../packages/mod.ts";
 import { reasonOf, run, withoutSecrets } from "./agents.ts";
 

@@ -1,13 +1,13 @@
 /** Finds the cluster that is to be checked: muster's, Pacemaker's, one that is stopped, or a file. */
 import { hostname } from "node:os";
-import { err, ok, type Result } from "../../base/mod.ts";
-import { type ClusterInput, startedCluster } from "../../check/mod.ts";
-import { jobBansIn, upgradeCib, whyInvalid } from "../../cib/mod.ts";
-import type { ConfSection } from "../../corosync-conf/mod.ts";
+import { namedVotes, quorumText } from "../../administration/pcs/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
+import { jobBansIn, upgradeCib, whyInvalid } from "../../foundations/cib/mod.ts";
+import type { ConfSection } from "../../foundations/corosync-conf/mod.ts";
+import type { Element } from "../../foundations/xml/mod.ts";
 import { givenMachineName, Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
-import { namedVotes, quorumText } from "../../pcs/mod.ts";
-import type { Overview } from "../../status/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+import { type ClusterInput, startedCluster } from "../../reports/check/mod.ts";
+import type { Overview } from "../../reports/status/mod.ts";
 import { now, readCib, readOverview, readVotes } from "../cluster/mod.ts";
 import { installed } from "../packages/mod.ts";
 import { cibOf, confOf, ownConf, readNamed, settingsOf } from "./files.ts";

@@ -1,6 +1,6 @@
 /** Asks all nodes at once, and waits for none longer than the timeout. */
-import { skewOf } from "../../base/mod.ts";
-import { type Cluster, NodeReport, type Survey } from "../../check/mod.ts";
+import { skewOf } from "../../foundations/base/mod.ts";
+import { type Cluster, NodeReport, type Survey } from "../../reports/check/mod.ts";
 import { askNode } from "../peers/mod.ts";
 import { nodeReport } from "./node-report.ts";
 import type { Source } from "./source.ts";

@@ -1,7 +1,7 @@
 /** Asks systemd about this node's units, and about what would start them. */
 import { existsSync } from "node:fs";
-import type { NodePlan, NodeReport, Starter } from "../../check/mod.ts";
 import { rootPrefix, within } from "../../host/os/mod.ts";
+import type { NodePlan, NodeReport, Starter } from "../../reports/check/mod.ts";
 import { installed } from "../packages/mod.ts";
 
 /** The settings by which one unit starts another. `Triggers` is that of a socket, a timer or a path. */

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { clusterOwner, Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
-import type { Finding } from "../../status/mod.ts";
+import type { Finding } from "../../reports/status/mod.ts";
 
 const RESULT_FILE = `${Paths.runFolder}/check.json`;
 

@@ -1,11 +1,12 @@
 import { existsSync } from "node:fs";
 import { hostname } from "node:os";
-import { ExitCode, err, type LocalTime, ok, type Result } from "../../base/mod.ts";
-import { upgradeCib } from "../../cib/mod.ts";
+import { type LocalFailure, readSbdAttribute, SBD_ATTRIBUTE } from "../../engine/node/mod.ts";
+import { unpackStatus } from "../../engine/scheduler/mod.ts";
+import { ExitCode, err, type LocalTime, ok, type Result } from "../../foundations/base/mod.ts";
+import { upgradeCib } from "../../foundations/cib/mod.ts";
+import { type Element, parseXml } from "../../foundations/xml/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
 import { localOffset, Paths, underRoot } from "../../host/os/mod.ts";
-import { type LocalFailure, readSbdAttribute, SBD_ATTRIBUTE } from "../../node/mod.ts";
-import { unpackStatus } from "../../scheduler/mod.ts";
 import {
   type Absence,
   absent,
@@ -17,8 +18,7 @@ import {
   type Overview,
   withDueStarts,
   withNodeNames,
-} from "../../status/mod.ts";
-import { type Element, parseXml } from "../../xml/mod.ts";
+} from "../../reports/status/mod.ts";
 import { callerIsReadOnly } from "./read-access.ts";
 import { askForRing, PATIENCE_MS } from "./ring.ts";
 import { savedFindings } from "./saved-check.ts";

@@ -1,5 +1,5 @@
 import { callEngine } from "../../host/clients/mod.ts";
-import { pendingOperations } from "../../status/mod.ts";
+import { pendingOperations } from "../../reports/status/mod.ts";
 import { PATIENT, readCib } from "./cluster.ts";
 
 const MOST_NAMED = 3;

@@ -1,7 +1,7 @@
-import { isPrivileged, type View, viewOf } from "../../cib/mod.ts";
+import { isPrivileged, type View, viewOf } from "../../foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../foundations/xml/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
 import { namedCaller } from "../../host/os/mod.ts";
-import { type Element, parseXml, printXml } from "../../xml/mod.ts";
 import { PATIENCE_MS } from "./ring.ts";
 
 /** The whole CIB and the caller's view of it; `unknown` if the engine does not answer. */

@@ -1,12 +1,12 @@
-import { err, ok, type Result, tieVotes } from "../../base/mod.ts";
-import { readTieBreaker } from "../../corosync-conf/mod.ts";
-import type { PartitionVotes } from "../../forecast/mod.ts";
+import { err, ok, type Result, tieVotes } from "../../foundations/base/mod.ts";
+import { readTieBreaker } from "../../foundations/corosync-conf/mod.ts";
+import type { Element } from "../../foundations/xml/mod.ts";
 import type { CmapEntry, QuorumAnswer, StatusAnswer } from "../../host/clients/mod.ts";
 import { askRing } from "../../host/clients/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import { survivableLosses } from "../../qdevice/mod.ts";
-import type { Ring } from "../../status/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+import type { PartitionVotes } from "../../reports/forecast/mod.ts";
+import type { Ring } from "../../reports/status/mod.ts";
+import { survivableLosses } from "../../ring/qdevice/mod.ts";
 
 /** Shorter than the 10 s after which Prometheus gives a scrape up. */
 export const PATIENCE_MS = 5_000;

@@ -1,5 +1,5 @@
 /** What the last result of `muster check` still says about the cluster as it is now. */
-import { md5 } from "../../base/mod.ts";
+import { md5 } from "../../foundations/base/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
 import {
   acknowledgementOf,
@@ -7,7 +7,7 @@ import {
   type Facts,
   type Finding,
   finding,
-} from "../../status/mod.ts";
+} from "../../reports/status/mod.ts";
 import { readSaved, type Saved } from "./check-file.ts";
 
 /** What agents and fence devices have said counts for this long. */

@@ -1,7 +1,7 @@
 /** While a command waits for the cluster, a line at the terminal says for what. */
 import { writeSync } from "node:fs";
 import { isatty } from "node:tty";
-import { printable } from "../../base/mod.ts";
+import { printable } from "../../foundations/base/mod.ts";
 
 /** A short wait prints nothing, and loads nothing. */
 const QUIET_MS = 1_000;

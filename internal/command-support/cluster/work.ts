@@ -1,10 +1,10 @@
 /** The live cluster, as planned work reads and changes it. */
 
+import { POLL_MS, type Snapshot } from "../../administration/work/mod.ts";
+import { unpackStatus } from "../../engine/scheduler/mod.ts";
+import type { Element } from "../../foundations/xml/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { unpackStatus } from "../../scheduler/mod.ts";
-import type { Absence } from "../../status/mod.ts";
-import { POLL_MS, type Snapshot } from "../../work/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+import type { Absence } from "../../reports/status/mod.ts";
 import { liveCib } from "../pcs/mod.ts";
 import { now, readCib, readOverview } from "./cluster.ts";
 import { readVotes } from "./ring.ts";

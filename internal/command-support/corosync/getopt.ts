@@ -1,4 +1,4 @@
-import { typesetOption } from "../../base/mod.ts";
+import { typesetOption } from "../../foundations/base/mod.ts";
 
 /** One option as getopt hands it out. */
 export interface Option {

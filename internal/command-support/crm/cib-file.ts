@@ -16,10 +16,10 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { diskDigest } from "../../cib/mod.ts";
+import { diskDigest } from "../../foundations/cib/mod.ts";
+import { parseXml } from "../../foundations/xml/mod.ts";
 import { compressedFor, withFileLock } from "../../host/files/mod.ts";
 import { errnoOf } from "../../host/os/mod.ts";
-import { parseXml } from "../../xml/mod.ts";
 import { fileKind, writeUserFile } from "../program/mod.ts";
 import { readXmlFile, textOrNull } from "./xml-input.ts";
 

@@ -1,4 +1,4 @@
-import { ExitCode, err, ok, type Result } from "../../base/mod.ts";
+import { ExitCode, err, ok, type Result } from "../../foundations/base/mod.ts";
 import {
   type ApplyOptions,
   applyCibRequest,
@@ -11,9 +11,9 @@ import {
   upgradeCib,
   validateCib,
   whyInvalid,
-} from "../../cib/mod.ts";
+} from "../../foundations/cib/mod.ts";
+import { type Element, printXml } from "../../foundations/xml/mod.ts";
 import { namedCaller } from "../../host/os/mod.ts";
-import { type Element, printXml } from "../../xml/mod.ts";
 import { fileErrorText } from "../program/mod.ts";
 import { changeFile, readCibText } from "./cib-file.ts";
 import type { CibResult, CibSource, CibTextResult } from "./cib-source.ts";

@@ -1,7 +1,7 @@
-import { ExitCode, err, ok, type Result } from "../../base/mod.ts";
-import type { CibFailure, CibRequest } from "../../cib/mod.ts";
-import type { CibCall, CibReply } from "../../node/mod.ts";
-import { type Element, parseXml, printXml } from "../../xml/mod.ts";
+import type { CibCall, CibReply } from "../../engine/node/mod.ts";
+import { ExitCode, err, ok, type Result } from "../../foundations/base/mod.ts";
+import type { CibFailure, CibRequest } from "../../foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../foundations/xml/mod.ts";
 import { cibPath } from "./cib-choice.ts";
 import { callCib, callEngine, hasEngine, NOT_CONNECTED } from "./engine.ts";
 
@@ -72,6 +72,6 @@ async function requestLive(request: CibRequest): Promise<CibResult> {
   const text = whole.ok ? whole.value.output : null;
   const cib = text === null ? null : parseXml(text);
   if (cib?.ok !== true) return err({ ...NOT_CONNECTED, output: null });
-  const { applyCibRequest } = await import("../../cib/mod.ts");
+  const { applyCibRequest } = await import("../../foundations/cib/mod.ts");
   return applyCibRequest(cib.value, query);
 }

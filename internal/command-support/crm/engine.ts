@@ -1,11 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { existsSync } from "node:fs";
-import { ExitCode, ok, type Result } from "../../base/mod.ts";
-import { type CibFailure, TEMPORARY_CLIENT } from "../../cib/mod.ts";
+import type { EngineStandIn } from "../../administration/pcs/mod.ts";
+import type { CibCall, CibReply, LocalFailure } from "../../engine/node/mod.ts";
+import { ExitCode, ok, type Result } from "../../foundations/base/mod.ts";
+import { type CibFailure, TEMPORARY_CLIENT } from "../../foundations/cib/mod.ts";
 import { callEngine as callLocal, shutOut } from "../../host/clients/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import type { CibCall, CibReply, LocalFailure } from "../../node/mod.ts";
-import type { EngineStandIn } from "../../pcs/mod.ts";
 import { errOut, noteChangeWithoutQuorum, noteUnsaved } from "../program/mod.ts";
 import { remoteRefusal } from "./cib-choice.ts";
 

@@ -1,4 +1,4 @@
-import { nearest, typesetOption } from "../../base/mod.ts";
+import { nearest, typesetOption } from "../../foundations/base/mod.ts";
 
 /** One option of a tool, as GLib's parser understands it. */
 export interface OptionSpec {

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
-import { EXIT_TEXTS, ExitCode, PACEMAKER_VERSION } from "../../base/mod.ts";
-import { Element, escapeText, type Node, Text } from "../../xml/mod.ts";
+import { EXIT_TEXTS, ExitCode, PACEMAKER_VERSION } from "../../foundations/base/mod.ts";
+import { Element, escapeText, type Node, Text } from "../../foundations/xml/mod.ts";
 import { errOut, fileErrorText, out } from "../program/mod.ts";
 
 export type OutputFormat = "text" | "xml" | "html" | "none" | "log";

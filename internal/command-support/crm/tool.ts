@@ -1,6 +1,6 @@
 import { accessSync, constants, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { ExitCode, shellQuote } from "../../base/mod.ts";
+import { ExitCode, shellQuote } from "../../foundations/base/mod.ts";
 import { useClusterUmask } from "../../host/os/mod.ts";
 import { errOut, fileErrorText, out } from "../program/mod.ts";
 import {

@@ -1,6 +1,6 @@
-import { err, Limits, type Result } from "../../base/mod.ts";
+import { err, Limits, type Result } from "../../foundations/base/mod.ts";
+import { decodeXml, parseXml } from "../../foundations/xml/mod.ts";
 import { decompressed } from "../../host/files/mod.ts";
-import { decodeXml, parseXml } from "../../xml/mod.ts";
 import { errOut, readStdinBytes, readUserFile } from "../program/mod.ts";
 
 /** The text of an XML document in a file, in the encoding that it declares; null for no such file. */

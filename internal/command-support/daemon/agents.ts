@@ -1,5 +1,5 @@
-import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
-import type { Report } from "../../health/mod.ts";
+import type { RunOutcome, ServiceNews, UnitNews } from "../../engine/executor/mod.ts";
+import type { Report } from "../../engine/health/mod.ts";
 import type { AgentHost } from "../../host/agents/mod.ts";
 import type { Logging } from "./logging.ts";
 import type { AgentNews, AgentOrder } from "./worker-messages.ts";

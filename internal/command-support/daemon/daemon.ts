@@ -1,4 +1,4 @@
-import { ExitCode } from "../../base/mod.ts";
+import { ExitCode } from "../../foundations/base/mod.ts";
 import type { AgentHost } from "../../host/agents/mod.ts";
 import type { DaemonLog } from "../../host/daemon/mod.ts";
 import { keepHeapSmall, lockMachine, unheededVariables } from "../../host/daemon/mod.ts";

@@ -1,4 +1,5 @@
-import { parseBoolean, syslogFacility } from "../../base/mod.ts";
+import { parseBoolean, syslogFacility } from "../../foundations/base/mod.ts";
+import type { LogLevel } from "../../foundations/ports/mod.ts";
 import {
   type DaemonLog,
   eventFile,
@@ -6,7 +7,6 @@ import {
   LARGEST_STORE_BYTES,
   openLog,
 } from "../../host/daemon/mod.ts";
-import type { LogLevel } from "../../ports/mod.ts";
 import { logFile, type Settings } from "./environment.ts";
 import { diskThread } from "./workers.ts";
 

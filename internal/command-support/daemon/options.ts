@@ -1,4 +1,4 @@
-import { PACEMAKER_VERSION } from "../../base/mod.ts";
+import { PACEMAKER_VERSION } from "../../foundations/base/mod.ts";
 import { errOut, out } from "../program/mod.ts";
 
 const USAGE_ERROR = 64;

@@ -1,10 +1,10 @@
 /** What a daemon and its threads for agents and disks say to each other. */
 
-import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
-import type { Report, Vacancy, Watch } from "../../health/mod.ts";
+import type { RunOutcome, ServiceNews, UnitNews } from "../../engine/executor/mod.ts";
+import type { Report, Vacancy, Watch } from "../../engine/health/mod.ts";
+import type { LogLevel } from "../../foundations/ports/mod.ts";
 import type { AgentRun } from "../../host/agents/mod.ts";
 import type { CibText, SchedulerInput } from "../../host/engine/mod.ts";
-import type { LogLevel } from "../../ports/mod.ts";
 
 export type AgentOrder =
   | { type: "open"; argv: string[] }

@@ -1,5 +1,5 @@
+import type { Log } from "../../foundations/ports/mod.ts";
 import { Thread } from "../../host/daemon/mod.ts";
-import type { Log } from "../../ports/mod.ts";
 import type { DiskJob } from "./worker-messages.ts";
 
 /** The threads are programs in cmd/engine. Inside the executable they keep their places below cmd/, and this code is at its root. */

@@ -1,20 +1,20 @@
 /** Has a service read its settings again. The node goes by its own CIB: the asker names no unit and no program. */
 import { z } from "zod";
 import { builtinAgents } from "../../../agents/mod.ts";
-import { CRM_FEATURE_SET, shell } from "../../base/mod.ts";
-import { agentName } from "../../crm-output/mod.ts";
-import { NotStarted } from "../../daily/mod.ts";
-import { agentEnvironment, unitName } from "../../executor/mod.ts";
-import { primitivesNamed } from "../../forecast/mod.ts";
-import { baseEnvironment, environmentWithSecrets, findAgent } from "../../host/agents/mod.ts";
-import { underRoot } from "../../host/os/mod.ts";
+import { NotStarted } from "../../administration/daily/mod.ts";
+import { agentEnvironment, unitName } from "../../engine/executor/mod.ts";
 import {
   type Resource,
   resourceParameters,
   unpackStatus,
   type WorkingSet,
-} from "../../scheduler/mod.ts";
-import { Problem, type Questions } from "../../status/mod.ts";
+} from "../../engine/scheduler/mod.ts";
+import { CRM_FEATURE_SET, shell } from "../../foundations/base/mod.ts";
+import { baseEnvironment, environmentWithSecrets, findAgent } from "../../host/agents/mod.ts";
+import { underRoot } from "../../host/os/mod.ts";
+import { agentName } from "../../reports/crm-output/mod.ts";
+import { primitivesNamed } from "../../reports/forecast/mod.ts";
+import { Problem, type Questions } from "../../reports/status/mod.ts";
 import { advisedBy, reasonOf, run, withoutSecrets } from "../check/mod.ts";
 import { now, readCib, required } from "../cluster/mod.ts";
 import { installed } from "../packages/mod.ts";

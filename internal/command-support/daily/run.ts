@@ -1,5 +1,5 @@
 /** The one path of a daily command: preview its order, ask the gate, carry it out, and say what is true then. */
-import { isComplaint, printable, shellWords } from "../../base/mod.ts";
+
 import {
   carryOut,
   type DailySite,
@@ -8,12 +8,13 @@ import {
   type Outcome,
   type Preview,
   previewOrder,
-} from "../../daily/mod.ts";
+} from "../../administration/daily/mod.ts";
+import { type PcsEnvironment, predictionText } from "../../administration/pcs/mod.ts";
+import { firstOf, NO_CLUSTER, type Snapshot } from "../../administration/work/mod.ts";
+import { isComplaint, printable, shellWords } from "../../foundations/base/mod.ts";
+import type { Message } from "../../foundations/messages/mod.ts";
 import { callEngine, shutOut } from "../../host/clients/mod.ts";
-import type { Message } from "../../messages/mod.ts";
-import { type PcsEnvironment, predictionText } from "../../pcs/mod.ts";
-import { type Finding, failureText } from "../../status/mod.ts";
-import { firstOf, NO_CLUSTER, type Snapshot } from "../../work/mod.ts";
+import { type Finding, failureText } from "../../reports/status/mod.ts";
 import { nodeFindings } from "../check/mod.ts";
 import { look, PATIENT, savedFindings, showingProgress } from "../cluster/mod.ts";
 import { remoteRefusal } from "../crm/mod.ts";
@@ -53,7 +54,7 @@ export const DECLARED = {
 };
 
 export const result: Schema = async (z) => {
-  const { Gate, Outcome, ServiceState } = await import("../../status/mod.ts");
+  const { Gate, Outcome, ServiceState } = await import("../../reports/status/mod.ts");
   const texts = z.array(z.string());
   return z.object({
     command: texts.describe("The nearest pcs command"),

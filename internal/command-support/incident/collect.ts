@@ -7,13 +7,13 @@ import {
   optionValue,
   parseConf,
   sectionsNamed,
-} from "../../corosync-conf/mod.ts";
-import { parseEvents, type StoredEvent } from "../../events/mod.ts";
+} from "../../foundations/corosync-conf/mod.ts";
+import { parseEvents, type StoredEvent } from "../../foundations/events/mod.ts";
 import { LARGEST_STORE_BYTES } from "../../host/daemon/mod.ts";
 import { bzip2CopyOf } from "../../host/engine/mod.ts";
 import { decompressed, readRegular } from "../../host/files/mod.ts";
 import { localOffset, Paths, readDefaults, rootPrefix, underRoot } from "../../host/os/mod.ts";
-import { isOfEngine, type NodeClock, type Saved } from "../../timeline/mod.ts";
+import { isOfEngine, type NodeClock, type Saved } from "../../reports/timeline/mod.ts";
 import { logFile } from "../daemon/mod.ts";
 import type { Part } from "./file.ts";
 import { adoptZoneOfLog } from "./log-zone.ts";

@@ -4,8 +4,8 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { constants, createZstdCompress, createZstdDecompress } from "node:zlib";
 import { z } from "zod";
-import { knownEvents } from "../../events/mod.ts";
-import type { NodeRecords, Saved, Variants } from "../../timeline/mod.ts";
+import { knownEvents } from "../../foundations/events/mod.ts";
+import type { NodeRecords, Saved, Variants } from "../../reports/timeline/mod.ts";
 
 /** A node that did not answer. */
 export interface Missing {

@@ -1,11 +1,11 @@
 /** Gets the parts of this node and of all others of its cluster. */
 
 import { hostname } from "node:os";
-import { shell } from "../../base/mod.ts";
+import { explainFailure, type NodeAccess } from "../../administration/pcs/mod.ts";
+import { shell } from "../../foundations/base/mod.ts";
+import { type Element, parseXml } from "../../foundations/xml/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { explainFailure, type NodeAccess } from "../../pcs/mod.ts";
-import { linesOf, type Saved } from "../../timeline/mod.ts";
-import { type Element, parseXml } from "../../xml/mod.ts";
+import { linesOf, type Saved } from "../../reports/timeline/mod.ts";
 import { collectBackTo, collectPart, configuredNodes, fromTime } from "./collect.ts";
 import type { Missing, Part } from "./file.ts";
 import { packPart, ROOM } from "./pack.ts";

@@ -1,5 +1,5 @@
-import { withFreeText } from "../../messages/mod.ts";
-import type { Saved, Variants } from "../../timeline/mod.ts";
+import { withFreeText } from "../../foundations/messages/mod.ts";
+import type { Saved, Variants } from "../../reports/timeline/mod.ts";
 import { agentCatalog } from "../pcs/mod.ts";
 import { compressed, type Part } from "./file.ts";
 import { Secrets } from "./secrets.ts";

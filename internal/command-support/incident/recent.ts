@@ -1,5 +1,5 @@
 /** What this node's logs alone tell. That is quick, since no scheduler input is read. */
-import { withFreeText } from "../../messages/mod.ts";
+import { withFreeText } from "../../foundations/messages/mod.ts";
 import {
   type Facts,
   type Incident,
@@ -7,7 +7,7 @@ import {
   lastRunOf,
   timelineFactsOf,
   withSentences,
-} from "../../timeline/mod.ts";
+} from "../../reports/timeline/mod.ts";
 import { collectBackTo, fromTime } from "./collect.ts";
 import { IncidentError, type Part } from "./file.ts";
 

@@ -1,4 +1,4 @@
-import { printable, VERSION } from "../../base/mod.ts";
+import { printable, VERSION } from "../../foundations/base/mod.ts";
 import { type Missing, type Part, partJson, partSchema, writeCompressed } from "./file.ts";
 import { packPart } from "./pack.ts";
 

@@ -2,7 +2,7 @@
  * Nothing tells a password from another bare argument of a command. So only what is evidently none is
  * kept: the program, the names of options, paths, small numbers and addresses.
  */
-import { HIDDEN, VALUE } from "../../secrets/mod.ts";
+import { HIDDEN, VALUE } from "../../foundations/secrets/mod.ts";
 
 const ARGUMENTS_NAME = /(args?|argv|arguments|opts?|options|params|parameters|flags)$/i;
 const COMMAND_NAME = /command|cmd|exec|script|hook|program|binfile|binary/i;

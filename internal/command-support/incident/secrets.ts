@@ -1,5 +1,5 @@
-import { upgradeCib } from "../../cib/mod.ts";
-import { carryDigests, replaceDigests } from "../../scheduler/mod.ts";
+import { carryDigests, replaceDigests } from "../../engine/scheduler/mod.ts";
+import { upgradeCib } from "../../foundations/cib/mod.ts";
 import {
   HIDDEN,
   isPasswordName,
@@ -7,8 +7,8 @@ import {
   lineWithoutSecrets,
   privateParameters,
   Sought,
-} from "../../secrets/mod.ts";
-import { Comment, type Element, parseXml, printXml } from "../../xml/mod.ts";
+} from "../../foundations/secrets/mod.ts";
+import { Comment, type Element, parseXml, printXml } from "../../foundations/xml/mod.ts";
 import { withoutArguments } from "./secret-arguments.ts";
 
 /** Not passwords, and still nobody else's business. */

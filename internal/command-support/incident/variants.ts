@@ -1,6 +1,7 @@
 /** Tells removed values apart by a running number: unlike a digest, it allows no guess at them. */
-import { settingsOf, type Variants } from "../../timeline/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+
+import type { Element } from "../../foundations/xml/mod.ts";
+import { settingsOf, type Variants } from "../../reports/timeline/mod.ts";
 
 export class VariantCounter {
   readonly #seen = new Map<string, (number | bigint)[]>();

@@ -3,7 +3,9 @@ import { lookup } from "node:dns/promises";
 import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { networkInterfaces } from "node:os";
-import { VERSION } from "../../base/mod.ts";
+import type { MachineReport, WatchdogReport } from "../../administration/init/mod.ts";
+import { DEFAULT_WATCHDOG } from "../../engine/sbd/mod.ts";
+import { VERSION } from "../../foundations/base/mod.ts";
 import { Paths, underRoot, within } from "../../host/os/mod.ts";
 import {
   configuredWatchdogProof,
@@ -12,9 +14,7 @@ import {
   watchdogHolder,
   watchdogTestState,
 } from "../../host/sbd/mod.ts";
-import type { MachineReport, WatchdogReport } from "../../init/mod.ts";
-import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
-import type { MachineQuestion } from "../../status/mod.ts";
+import type { MachineQuestion } from "../../reports/status/mod.ts";
 import { agentStates, ownConf, settingsOf } from "../check/mod.ts";
 import { installed } from "../packages/mod.ts";
 

@@ -1,8 +1,8 @@
 /** Tries the cluster's own ports between its future members, which all run this at the same time. */
 import { createSocket } from "node:dgram";
 import { connect, createServer, isIPv6 } from "node:net";
-import { PORTS, type PortReport } from "../../init/mod.ts";
-import type { PortQuestion } from "../../status/mod.ts";
+import { PORTS, type PortReport } from "../../administration/init/mod.ts";
+import type { PortQuestion } from "../../reports/status/mod.ts";
 
 const LIMIT_MS = 10_000;
 const REPEAT_MS = 200;

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { builtinAgents } from "../../../agents/mod.ts";
-import { CRM_FEATURE_SET, err, ok, type Result } from "../../base/mod.ts";
+import type { AgentCatalog, AgentRun } from "../../administration/pcs/mod.ts";
+import { CRM_FEATURE_SET, err, ok, type Result } from "../../foundations/base/mod.ts";
 import {
   baseEnvironment,
   type FoundAgent,
@@ -16,7 +17,6 @@ import {
   validationInput,
   withInputPipe,
 } from "../../host/agents/mod.ts";
-import type { AgentCatalog, AgentRun } from "../../pcs/mod.ts";
 import { cachedMetadata } from "./metadata-cache.ts";
 
 const AGENT_TIMEOUT_MS = 30_000;

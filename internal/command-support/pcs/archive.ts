@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { err, Limits, ok, type Result } from "../../base/mod.ts";
-import type { ArchiveEntry } from "../../pcs/mod.ts";
+import type { ArchiveEntry } from "../../administration/pcs/mod.ts";
+import { err, Limits, ok, type Result } from "../../foundations/base/mod.ts";
 import { fileErrorText, readStdinBytes, readUserFile, writeUserFile } from "../program/mod.ts";
 
 /** Archives as pcs makes them: tar, compressed by bzip2, both run as programs. */

@@ -1,7 +1,14 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { decodeText, err, Limits, ok, type Result, unhidden } from "../../base/mod.ts";
+import type {
+  AgentCatalog,
+  CibStore,
+  Invocation,
+  PcsEnvironment,
+} from "../../administration/pcs/mod.ts";
+import { BOOTH_FOLDER } from "../../administration/pcs/mod.ts";
+import { decodeText, err, Limits, ok, type Result, unhidden } from "../../foundations/base/mod.ts";
 import { withFileHistory } from "../../host/daemon/mod.ts";
 import { writeAtomic, writeKeepingAccess } from "../../host/files/mod.ts";
 import {
@@ -13,8 +20,6 @@ import {
   rootPrefix,
   underRoot,
 } from "../../host/os/mod.ts";
-import type { AgentCatalog, CibStore, Invocation, PcsEnvironment } from "../../pcs/mod.ts";
-import { BOOTH_FOLDER } from "../../pcs/mod.ts";
 import { cibPath, xmlText } from "../crm/mod.ts";
 import { nodeAccess } from "../peers/mod.ts";
 import {

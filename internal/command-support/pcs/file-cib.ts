@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
-import { err, ok, type Result } from "../../base/mod.ts";
+import type { CibStore } from "../../administration/pcs/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import {
   applyCibRequest,
   authorizeChange,
@@ -10,11 +11,10 @@ import {
   refuseLongParameters,
   upgradeCib,
   validateCib,
-} from "../../cib/mod.ts";
+} from "../../foundations/cib/mod.ts";
+import { type Element, printXml } from "../../foundations/xml/mod.ts";
 import { FileLockedError } from "../../host/files/mod.ts";
 import { namedCaller } from "../../host/os/mod.ts";
-import type { CibStore } from "../../pcs/mod.ts";
-import { type Element, printXml } from "../../xml/mod.ts";
 import { changeFile, readCib, xmlText } from "../crm/mod.ts";
 import { errOut, fileKind, numberedFileError, readUserFile } from "../program/mod.ts";
 

@@ -1,9 +1,9 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { decodeSettings, err, ok, type Result } from "../../base/mod.ts";
+import type { FolderEntry, TextStore } from "../../administration/pcs/mod.ts";
+import { decodeSettings, err, ok, type Result } from "../../foundations/base/mod.ts";
 import { withFileHistory } from "../../host/daemon/mod.ts";
 import { disk } from "../../host/files/mod.ts";
-import type { FolderEntry, TextStore } from "../../pcs/mod.ts";
 import { author, fileErrorText, fileKind, readUserFile, writeUserFile } from "../program/mod.ts";
 
 /** A file that is written as a whole: not if it has become another since it was read. */

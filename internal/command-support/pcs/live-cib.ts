@@ -1,7 +1,7 @@
-import { err, ok, type Result } from "../../base/mod.ts";
-import { diffCib, loosenVersion } from "../../cib/mod.ts";
-import type { CibStore } from "../../pcs/mod.ts";
-import { type Element, parseXml, printXml } from "../../xml/mod.ts";
+import type { CibStore } from "../../administration/pcs/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
+import { diffCib, loosenVersion } from "../../foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../foundations/xml/mod.ts";
 import { callCib, callEngine, hasPartialView, temporarily } from "../crm/mod.ts";
 
 /**

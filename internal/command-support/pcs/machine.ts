@@ -1,10 +1,10 @@
 /** Reads what the checks need to know of this machine. It runs no program, so it works beside Pacemaker. */
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { MachineFacts } from "../../check/mod.ts";
+import type { Element } from "../../foundations/xml/mod.ts";
 import { isExecutable } from "../../host/agents/mod.ts";
 import { Paths, readDefaults, underRoot } from "../../host/os/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+import type { MachineFacts } from "../../reports/check/mod.ts";
 
 const UNIT_FOLDER = "/etc/systemd/system";
 

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
+import type { ServiceVerb, ToolResult } from "../../administration/pcs/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
-import type { ServiceVerb, ToolResult } from "../../pcs/mod.ts";
 
 /** Commands a unit through systemd. Where there is none, says what to do instead. */
 export async function serviceControl(verb: ServiceVerb, name: string): Promise<ToolResult> {

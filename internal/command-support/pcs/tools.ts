@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { err, ok, type Result } from "../../base/mod.ts";
-import type { EngineStandIn, Simulation, ToolResult } from "../../pcs/mod.ts";
-import { parseXml } from "../../xml/mod.ts";
+import type { EngineStandIn, Simulation, ToolResult } from "../../administration/pcs/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
+import { parseXml } from "../../foundations/xml/mod.ts";
 import { standIn } from "../crm/mod.ts";
 import { capturing, commandNamed, runCommand } from "../program/mod.ts";
 

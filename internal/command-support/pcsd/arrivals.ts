@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { FairQueue, Limits } from "../../base/mod.ts";
+import { FairQueue, Limits } from "../../foundations/base/mod.ts";
 
 /**
  * Lets new connections in one at a time, their addresses in turn. A TLS handshake takes milliseconds

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { Limits, largestGroup } from "../../base/mod.ts";
+import { Limits, largestGroup } from "../../foundations/base/mod.ts";
 
 /** One client's connection, which is closed when the client keeps us waiting. */
 export class Connection {

@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import { Connection, Connections } from "./connections.ts";
 
 type Handler = (request: Request, source: string) => Response | Promise<Response>;

@@ -3,7 +3,7 @@ import { chmodSync, chownSync, mkdirSync, rmSync } from "node:fs";
 import { createServer, isIP, type ListenOptions, type Server, type Socket } from "node:net";
 import { dirname } from "node:path";
 import { type SecureContext, TLSSocket } from "node:tls";
-import { metricsApp, type PcsdWorld, PEER_HEADER, pcsdApp } from "../../api/mod.ts";
+import { metricsApp, type PcsdWorld, PEER_HEADER, pcsdApp } from "../../frontends/api/mod.ts";
 import { clusterOwner, lookUpAccount } from "../../host/os/mod.ts";
 import { anyAddress, peerOf } from "../../host/sockets/mod.ts";
 import { Arrivals } from "./arrivals.ts";

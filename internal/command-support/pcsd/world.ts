@@ -1,3 +1,5 @@
+import { DAEMON_FACILITY, Limits, PCS_VERSION, printable } from "../../foundations/base/mod.ts";
+import type { Log } from "../../foundations/ports/mod.ts";
 import {
   type CommandResult,
   KnownHostsStore,
@@ -5,12 +7,10 @@ import {
   PermissionStore,
   SUPERUSER,
   TokenStore,
-} from "../../api/mod.ts";
-import { DAEMON_FACILITY, Limits, PCS_VERSION, printable } from "../../base/mod.ts";
+} from "../../frontends/api/mod.ts";
 import { toSyslog, withFileHistory } from "../../host/daemon/mod.ts";
 import { disk, writeKeepingAccess } from "../../host/files/mod.ts";
 import { giveToCluster, lookUpAccount, lowerSession, NICE, underRoot } from "../../host/os/mod.ts";
-import type { Log } from "../../ports/mod.ts";
 import { errOut } from "../program/mod.ts";
 import { briefly, isLocked } from "./closed-accounts.ts";
 

@@ -1,5 +1,5 @@
-import { err, ok, type Result, shell } from "../../base/mod.ts";
-import { explainFailure } from "../../pcs/mod.ts";
+import { explainFailure } from "../../administration/pcs/mod.ts";
+import { err, ok, type Result, shell } from "../../foundations/base/mod.ts";
 import { nodeAccess } from "./nodes.ts";
 
 const TIMEOUT_MS = 60_000;

@@ -1,8 +1,8 @@
 /** Puts a question to another node: through its pcsd, or in a sandbox directly. */
-import { err, ok, type Result } from "../../base/mod.ts";
-import { AgentStates, type Survey } from "../../check/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
-import type { Questions } from "../../status/mod.ts";
+import { AgentStates, type Survey } from "../../reports/check/mod.ts";
+import type { Questions } from "../../reports/status/mod.ts";
 import { isUp, loadSandbox, nodeEnvironment, type Sandbox } from "../sandbox/mod.ts";
 import { nodeAccess } from "./nodes.ts";
 

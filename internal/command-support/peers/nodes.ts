@@ -1,8 +1,8 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
-import type { TokenStore } from "../../api/mod.ts";
+import type { KnownHost, NodeAccess } from "../../administration/pcs/mod.ts";
+import type { TokenStore } from "../../frontends/api/mod.ts";
 import { underRoot } from "../../host/os/mod.ts";
-import type { KnownHost, NodeAccess } from "../../pcs/mod.ts";
 import { errOut } from "../program/mod.ts";
 
 /** root's hosts are the machine's; others have their own, as with pcs. */
@@ -18,13 +18,13 @@ function caller(): { caller?: { user: string; groups: string } } {
 }
 
 async function store() {
-  const { KnownHostsStore } = await import("../../api/mod.ts");
+  const { KnownHostsStore } = await import("../../frontends/api/mod.ts");
   const { disk } = await import("../../host/files/mod.ts");
   return new KnownHostsStore(disk, knownHostsFile());
 }
 
 async function givenTokens(): Promise<TokenStore> {
-  const { TokenStore: Store } = await import("../../api/mod.ts");
+  const { TokenStore: Store } = await import("../../frontends/api/mod.ts");
   const { disk } = await import("../../host/files/mod.ts");
   return new Store(disk, underRoot("/var/lib/pcsd/pcs_users.conf"));
 }
@@ -65,11 +65,11 @@ export function nodeAccess(timeoutMs: number, asNode = false): NodeAccess {
     },
     randomKey: (bytes) => crypto.getRandomValues(new Uint8Array(bytes)),
     async isPair(certificate, key) {
-      const { isPair } = await import("../../api/mod.ts");
+      const { isPair } = await import("../../frontends/api/mod.ts");
       return isPair(certificate, key);
     },
     async accept(token) {
-      const { SUPERUSER } = await import("../../api/mod.ts");
+      const { SUPERUSER } = await import("../../frontends/api/mod.ts");
       const given = await givenTokens();
       if (given.userOf(token) === null) given.add(SUPERUSER, token, Date.now());
     },

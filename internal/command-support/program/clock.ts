@@ -1,6 +1,6 @@
 import { hostname, userInfo } from "node:os";
+import type { Clock, Runner } from "../../administration/work/mod.ts";
 import { accountOf, givenMachineName, namedCaller } from "../../host/os/mod.ts";
-import type { Clock, Runner } from "../../work/mod.ts";
 import { endBySignal } from "./io.ts";
 
 export const CLOCK: Clock = { elapsedMs: () => performance.now(), pause: (ms) => Bun.sleep(ms) };

@@ -1,6 +1,7 @@
 /** Lets one command run another. The program passes in its table of commands when it starts. */
-import { assert } from "../../base/mod.ts";
-import type { Step } from "../../work/mod.ts";
+
+import type { Step } from "../../administration/work/mod.ts";
+import { assert } from "../../foundations/base/mod.ts";
 import type { Declaration } from "./declaration.ts";
 
 /** One command: a program with a name of its own, or a subcommand of `muster`. */

@@ -1,6 +1,6 @@
 /** What is said of an exception that nobody caught: a defect of ours. */
 
-import { VERSION } from "../../base/mod.ts";
+import { VERSION } from "../../foundations/base/mod.ts";
 import { errnoText } from "../../host/os/mod.ts";
 
 import { lacksExecutableMemory } from "./file-errors.ts";

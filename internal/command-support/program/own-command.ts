@@ -1,5 +1,5 @@
 /** Runs a declared command: chooses the verb, parses, answers `--help`, and reports a wrong command line. */
-import { nearest, printable } from "../../base/mod.ts";
+import { nearest, printable } from "../../foundations/base/mod.ts";
 import { closeCommand } from "./closing.ts";
 import { type CommandMain, commandNamed } from "./command-table.ts";
 import {

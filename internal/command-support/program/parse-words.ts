@@ -1,6 +1,6 @@
 /** Reads the words of muster's own commands. citty parses them, but lets unknown options pass; this does not. */
 import { type BooleanArgDef, parseArgs, type StringArgDef } from "citty";
-import { parseDurationMs, timeoutSeconds } from "../../base/mod.ts";
+import { parseDurationMs, timeoutSeconds } from "../../foundations/base/mod.ts";
 
 /** A mistake in the command line. The message names it, without the command's name. */
 export class UsageError extends Error {

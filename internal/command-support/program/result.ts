@@ -1,6 +1,6 @@
 /** `--json`, `--json-lines` and `--quiet`. A command prints as always, and this decides what becomes of its text. */
 import { constants } from "node:os";
-import { isComplaint } from "../../base/mod.ts";
+import { isComplaint } from "../../foundations/base/mod.ts";
 import { divert, writeTo } from "./io.ts";
 
 export type Style = "text" | "quiet" | "json" | "json-lines";

@@ -1,4 +1,4 @@
-import { decodeText, type Result } from "../../base/mod.ts";
+import { decodeText, type Result } from "../../foundations/base/mod.ts";
 import { endBySignal, errOut, promptOut, readBlocking } from "./io.ts";
 import { printsJson, showHeldText } from "./result.ts";
 

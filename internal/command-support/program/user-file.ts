@@ -13,7 +13,7 @@ import {
   writeFileSync,
   writeSync,
 } from "node:fs";
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import { lockForReading } from "../../host/files/mod.ts";
 import { readToEnd } from "./io.ts";
 

@@ -1,9 +1,9 @@
 /** Gets a service's output from any node, and shows it. */
-import { printable, shell } from "../../base/mod.ts";
-import { isPrivileged } from "../../cib/mod.ts";
+import { printable, shell } from "../../foundations/base/mod.ts";
+import { isPrivileged } from "../../foundations/cib/mod.ts";
 import { localOffset, namedCaller, rootPrefix } from "../../host/os/mod.ts";
-import { type OutputRequest, ServiceOutput } from "../../status/mod.ts";
-import { stamp } from "../../timeline/mod.ts";
+import { type OutputRequest, ServiceOutput } from "../../reports/status/mod.ts";
+import { stamp } from "../../reports/timeline/mod.ts";
 import { askNode } from "../peers/mod.ts";
 
 const TIMEOUT_MS = 8_000;

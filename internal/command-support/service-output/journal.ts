@@ -1,7 +1,7 @@
 /** The lines of systemd units, and systemd's lines about them. */
 import { z } from "zod";
-import { Limits } from "../../base/mod.ts";
-import type { PrintedLine } from "../../status/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
+import type { PrintedLine } from "../../reports/status/mod.ts";
 
 const TIMEOUT_MS = 5_000;
 /** The journal dates a line when it reads it, which can be after the cluster has noticed the failure. */

@@ -1,8 +1,9 @@
 /** The paragraphs with which a report ends: what the services printed before they failed. */
-import { printable, shell } from "../../base/mod.ts";
-import { primitivesNamed } from "../../forecast/mod.ts";
-import { unpackStatus, type WorkingSet } from "../../scheduler/mod.ts";
-import { failuresOf, type Operation, type ServiceOutput } from "../../status/mod.ts";
+
+import { unpackStatus, type WorkingSet } from "../../engine/scheduler/mod.ts";
+import { printable, shell } from "../../foundations/base/mod.ts";
+import { primitivesNamed } from "../../reports/forecast/mod.ts";
+import { failuresOf, type Operation, type ServiceOutput } from "../../reports/status/mod.ts";
 import { now, readCib } from "../cluster/mod.ts";
 import { engineName } from "../incident/mod.ts";
 import { askOutput, isAdministrator, lineText } from "./ask.ts";

@@ -1,4 +1,4 @@
-import { CHECK_USER_AGENT, type CheckTarget } from "../../cib/mod.ts";
+import { CHECK_USER_AGENT, type CheckTarget } from "../../foundations/cib/mod.ts";
 
 /** Whether a line of a service's access log is about a request of its check. Not every log names the user agent. */
 export function isOwnRequest(line: string, target: CheckTarget): boolean {

@@ -1,20 +1,20 @@
 /** This node's answer. It goes by its own CIB: the asker names no unit and no file. */
 import { resolve } from "node:path";
-import { Limits, printable, withoutInstance } from "../../base/mod.ts";
-import { healthCheckOf } from "../../cib/mod.ts";
-import type { StoredEvent } from "../../events/mod.ts";
-import { isTrigger, unitName } from "../../executor/mod.ts";
-import { primitivesNamed } from "../../forecast/mod.ts";
+import { isTrigger, unitName } from "../../engine/executor/mod.ts";
+import { type Resource, resourceParameters, unpackStatus } from "../../engine/scheduler/mod.ts";
+import { Limits, printable, withoutInstance } from "../../foundations/base/mod.ts";
+import { healthCheckOf } from "../../foundations/cib/mod.ts";
+import type { StoredEvent } from "../../foundations/events/mod.ts";
+import { outputWithoutSecrets } from "../../foundations/secrets/mod.ts";
 import { readSecret, SECRET } from "../../host/agents/mod.ts";
-import { type Resource, resourceParameters, unpackStatus } from "../../scheduler/mod.ts";
-import { outputWithoutSecrets } from "../../secrets/mod.ts";
+import { primitivesNamed } from "../../reports/forecast/mod.ts";
 import {
   type OutputRequest,
   type PrintedLine,
   Problem,
   type ServiceOutput,
-} from "../../status/mod.ts";
-import { linesOf } from "../../timeline/mod.ts";
+} from "../../reports/status/mod.ts";
+import { linesOf } from "../../reports/timeline/mod.ts";
 import { anyCib, showUnits } from "../check/mod.ts";
 import { callersReadAccess, now } from "../cluster/mod.ts";
 import { collectPart } from "../incident/mod.ts";

@@ -5,7 +5,7 @@
 import { existsSync, fstatSync, readSync, statSync } from "node:fs";
 import { openToRead, readRegular, withDescriptor } from "../../host/files/mod.ts";
 import { underRoot } from "../../host/os/mod.ts";
-import type { PrintedLine } from "../../status/mod.ts";
+import type { PrintedLine } from "../../reports/status/mod.ts";
 
 const FOLDER = "/var/log/muster";
 const TAIL_BYTES = 1024 * 1024;

@@ -1,6 +1,6 @@
 /** This node's disk, as the search for settings sees it. */
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
-import { VERSION } from "../../base/mod.ts";
+import { VERSION } from "../../foundations/base/mod.ts";
 import { writeAtomic } from "../../host/files/mod.ts";
 import { Paths, textOrEmpty, underRoot } from "../../host/os/mod.ts";
 import {
@@ -9,7 +9,7 @@ import {
   type Stat,
   type Summary,
   summaryOf,
-} from "../../settings/mod.ts";
+} from "../../reports/settings/mod.ts";
 
 const KEPT_FILE = `${Paths.runFolder}/settings.json`;
 /** A file's times have the steps of the kernel's clock, so a second change within one would go unnoticed. */

@@ -1,8 +1,8 @@
 /** The nodes that this node's last `muster sync` of each service has not reached. Nothing else knows that while they are off. */
+
+import { DiskError } from "../../foundations/ports/mod.ts";
 import { disk } from "../../host/files/mod.ts";
 import { Paths, textOrEmpty, underRoot } from "../../host/os/mod.ts";
-
-import { DiskError } from "../../ports/mod.ts";
 
 type Missed = Record<string, string[]>;
 

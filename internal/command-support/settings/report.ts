@@ -1,7 +1,8 @@
 /** What this node tells `muster check` about the settings of its resources. Their content never leaves it. */
-import type { NodeReport, SettingsPlan } from "../../check/mod.ts";
+
 import { within } from "../../host/os/mod.ts";
-import { collect, reportedOf } from "../../settings/mod.ts";
+import type { NodeReport, SettingsPlan } from "../../reports/check/mod.ts";
+import { collect, reportedOf } from "../../reports/settings/mod.ts";
 import type { Package } from "../packages/mod.ts";
 import { Disk } from "./disk.ts";
 import { identityOf, sourcesOf } from "./sources.ts";

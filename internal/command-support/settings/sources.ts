@@ -1,23 +1,23 @@
 /** Where this node looks for the settings of a resource. It goes by its own units and packages. */
 import { existsSync, readdirSync } from "node:fs";
 import { hostname } from "node:os";
-import { isWithin } from "../../base/mod.ts";
+import { isWithin } from "../../foundations/base/mod.ts";
+import { rootPrefix, textOrEmpty } from "../../host/os/mod.ts";
+import { ownAddresses } from "../../host/sockets/mod.ts";
 import {
   isLoopback,
   isRemoteMount,
   parseMounts,
   type ResourceFiles,
   type SettingsPlan,
-} from "../../check/mod.ts";
-import { rootPrefix, textOrEmpty } from "../../host/os/mod.ts";
-import { ownAddresses } from "../../host/sockets/mod.ts";
+} from "../../reports/check/mod.ts";
 import {
   looksLikeSetting,
   packagedPathsOf,
   pathsNamedIn,
   type Sources,
   usualPathsOf,
-} from "../../settings/mod.ts";
+} from "../../reports/settings/mod.ts";
 import { installed, type Package } from "../packages/mod.ts";
 
 const PROPERTIES =

@@ -1,6 +1,5 @@
 /** Planned work on one node's machine, behind the gate and the lock. */
-import { printable } from "../../base/mod.ts";
-import { rootPrefix } from "../../host/os/mod.ts";
+
 import {
   firstOf,
   harmSince,
@@ -9,7 +8,9 @@ import {
   type Snapshot,
   type Step,
   withLock,
-} from "../../work/mod.ts";
+} from "../../administration/work/mod.ts";
+import { printable } from "../../foundations/base/mod.ts";
+import { rootPrefix } from "../../host/os/mod.ts";
 import { LIVE_SITE } from "../check/mod.ts";
 import { look, showingProgress } from "../cluster/mod.ts";
 import { liveCib, makeEnvironment } from "../pcs/mod.ts";

@@ -1,7 +1,8 @@
 /** Lets the watchdog of a machine expire, and waits until that machine can tell how long it took. */
-import { err, ok, type Result } from "../../base/mod.ts";
-import { WatchdogReport, WORKING_WATCHDOG } from "../../init/mod.ts";
-import { explainFailure, type NodeAccess } from "../../pcs/mod.ts";
+
+import { WatchdogReport, WORKING_WATCHDOG } from "../../administration/init/mod.ts";
+import { explainFailure, type NodeAccess } from "../../administration/pcs/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { out } from "../program/mod.ts";
 
 /** Servers with much memory take minutes to boot. */

@@ -1,8 +1,8 @@
 /** Reads, shows and carries out what is to be done to the machines. */
 import { isIP } from "node:net";
-import { printable } from "../../base/mod.ts";
-import { type Problem, type Step, stepLine, type Wishes } from "../../init/mod.ts";
-import { type PcsEnvironment, readCommandLine, runPcs } from "../../pcs/mod.ts";
+import { type Problem, type Step, stepLine, type Wishes } from "../../administration/init/mod.ts";
+import { type PcsEnvironment, readCommandLine, runPcs } from "../../administration/pcs/mod.ts";
+import { printable } from "../../foundations/base/mod.ts";
 import { makeEnvironment } from "../pcs/mod.ts";
 import { errOut, out, UsageError } from "../program/mod.ts";
 import type { Survey } from "./survey.ts";

@@ -1,6 +1,5 @@
 /** Logs in to all machines and looks at them. Nothing is stored, so a problem leaves nothing behind here. */
 import type { z } from "zod";
-import { skewOf } from "../../base/mod.ts";
 import {
   type Attempt,
   addressesOf,
@@ -15,10 +14,11 @@ import {
   type Stage,
   stageOf,
   type Wishes,
-} from "../../init/mod.ts";
-import type { KnownHost, NodeAccess } from "../../pcs/mod.ts";
-import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
-import type { PortQuestion } from "../../status/mod.ts";
+} from "../../administration/init/mod.ts";
+import type { KnownHost, NodeAccess } from "../../administration/pcs/mod.ts";
+import { DEFAULT_WATCHDOG } from "../../engine/sbd/mod.ts";
+import { skewOf } from "../../foundations/base/mod.ts";
+import type { PortQuestion } from "../../reports/status/mod.ts";
 import { knock, machineReport } from "../init/mod.ts";
 
 const LOGIN_MS = 15_000;

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { ownCommand } from "../../host/agents/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import { finding, judge, type Overview, rowOf, verdictOf } from "../../status/mod.ts";
+import { finding, judge, type Overview, rowOf, verdictOf } from "../../reports/status/mod.ts";
 import {
   ageOf,
   hasRecentAnswers,

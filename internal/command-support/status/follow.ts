@@ -1,5 +1,5 @@
 import { watchEngine } from "../../host/clients/mod.ts";
-import type { Overview } from "../../status/mod.ts";
+import type { Overview } from "../../reports/status/mod.ts";
 import { readOverview } from "../cluster/mod.ts";
 import { keepChecked } from "./checked.ts";
 import { followRecent } from "./recent.ts";

@@ -1,5 +1,5 @@
 /** Adds the incidents of the last 24 hours to an overview. */
-import type { Overview } from "../../status/mod.ts";
+import type { Overview } from "../../reports/status/mod.ts";
 import { callersReadAccess } from "../cluster/mod.ts";
 import { readIncidents } from "../incident/mod.ts";
 
@@ -29,7 +29,7 @@ async function readDays(overview: Overview): Promise<Overview["days"]> {
   const period = { fromMs: Date.now() - DAYS * DAY_MS, toMs: Date.now() };
   const lanes = await (await import("../availability/mod.ts")).quickLanes(overview, period);
   if (lanes === null) return undefined;
-  const { figuresOf, laneKey, stripOf } = await import("../../availability/mod.ts");
+  const { figuresOf, laneKey, stripOf } = await import("../../reports/availability/mod.ts");
   return Object.fromEntries(
     overview.services.map(({ name }) => {
       const lane = lanes.get(laneKey("service", name)) ?? [];

@@ -1,6 +1,6 @@
+import { type Table, terminalLines } from "../../frontends/web/mod.ts";
 import { localOffset } from "../../host/os/mod.ts";
-import type { Overview } from "../../status/mod.ts";
-import { type Table, terminalLines } from "../../web/mod.ts";
+import type { Overview } from "../../reports/status/mod.ts";
 
 /** The overview as lines for standard output, at most `rows` of them. */
 export function screenLines(overview: Overview, rows: number, tables?: Table[]): string[] {

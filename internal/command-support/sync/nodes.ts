@@ -1,7 +1,8 @@
 /** The other nodes, as the sender of `muster sync` sees them. */
-import { err, type Result, shell } from "../../base/mod.ts";
-import type { Copier } from "../../daily/mod.ts";
-import type { SyncStep } from "../../settings/mod.ts";
+
+import type { Copier } from "../../administration/daily/mod.ts";
+import { err, type Result, shell } from "../../foundations/base/mod.ts";
+import type { SyncStep } from "../../reports/settings/mod.ts";
 import { askNode } from "../peers/mod.ts";
 import type { NodeChanges } from "./plan.ts";
 import { signed } from "./proof.ts";

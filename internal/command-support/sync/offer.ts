@@ -1,5 +1,5 @@
 /** Reads the files that `muster sync` sends to one node. */
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import {
   ancestryOf,
   type Change,
@@ -7,7 +7,7 @@ import {
   type Listing,
   type Offer,
   type Planned,
-} from "../../settings/mod.ts";
+} from "../../reports/settings/mod.ts";
 import { accessOf, type OwnSettings, SyncError } from "./own.ts";
 import { versionAt } from "./replace.ts";
 

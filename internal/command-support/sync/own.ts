@@ -1,15 +1,15 @@
 /** One service's settings on this node, as both ends of `muster sync` see them. */
-import { Limits } from "../../base/mod.ts";
-import { type Cluster, settingsPlanOf } from "../../check/mod.ts";
-import type { Service } from "../../cib/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
+import type { Service } from "../../foundations/cib/mod.ts";
 import { entryOf } from "../../host/os/mod.ts";
+import { type Cluster, settingsPlanOf } from "../../reports/check/mod.ts";
 import {
   type Access,
   type Collected,
   collect,
   type Listing,
   type Stat,
-} from "../../settings/mod.ts";
+} from "../../reports/settings/mod.ts";
 import { packagesOfUnits } from "../packages/mod.ts";
 import { Disk, identityOf, sourcesOf } from "../settings/mod.ts";
 

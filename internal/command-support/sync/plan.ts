@@ -1,5 +1,5 @@
 /** Finds out what `muster sync` would change on one other node, and what speaks against that. */
-import { ok, type Result } from "../../base/mod.ts";
+import { ok, type Result } from "../../foundations/base/mod.ts";
 import {
   changesFor,
   Listing,
@@ -9,7 +9,7 @@ import {
   Previews,
   type Spared,
   type SyncStep,
-} from "../../settings/mod.ts";
+} from "../../reports/settings/mod.ts";
 import { offerOf } from "./offer.ts";
 import { listOf, type OwnSettings } from "./own.ts";
 

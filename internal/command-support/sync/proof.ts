@@ -2,7 +2,7 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { disk } from "../../host/files/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import type { SignedRequest, SyncRequest } from "../../settings/mod.ts";
+import type { SignedRequest, SyncRequest } from "../../reports/settings/mod.ts";
 
 /** Empty on a node without that key, such as a remote node. */
 function proofOf(request: string): string {

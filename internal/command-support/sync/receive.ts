@@ -1,10 +1,10 @@
 /** This node's end of `muster sync`. It goes by its own CIB, units and packages: the sender names only the service. */
 import { existsSync, mkdirSync } from "node:fs";
-import { err, ok, type Result } from "../../base/mod.ts";
-import { type Cluster, clusterOf, settingsTestsOf } from "../../check/mod.ts";
-import { type Service, serviceNamed } from "../../cib/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
+import { type Service, serviceNamed } from "../../foundations/cib/mod.ts";
 import { FileLockedError, withFileLock } from "../../host/files/mod.ts";
 import { Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
+import { type Cluster, clusterOf, settingsTestsOf } from "../../reports/check/mod.ts";
 import {
   type Accepted,
   accept,
@@ -15,7 +15,7 @@ import {
   type SignedRequest,
   SyncRequest,
   shownLines,
-} from "../../settings/mod.ts";
+} from "../../reports/settings/mod.ts";
 import { anyCib, testConfigs } from "../check/mod.ts";
 import { mayCheck, now } from "../cluster/mod.ts";
 import { installed } from "../packages/mod.ts";

@@ -13,7 +13,7 @@ import {
   writeAtomic,
 } from "../../host/files/mod.ts";
 import { Paths, textOrEmpty, underRoot } from "../../host/os/mod.ts";
-import { exactDigest } from "../../settings/mod.ts";
+import { exactDigest } from "../../reports/settings/mod.ts";
 
 /** The former versions of so many syncs are kept for each service. */
 const KEPT_SYNCS = 10;

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { unhidden } from "../../base/mod.ts";
+import { unhidden } from "../../foundations/base/mod.ts";
 import { rootPrefix, underRoot } from "../os/paths.ts";
 import { makeOpenFolder } from "../os/umask.ts";
 import { ownCommand, toolsFolder } from "./agents.ts";

@@ -1,7 +1,7 @@
-import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
-import type { Report, Vacancy, Watch } from "../../health/mod.ts";
-import type { NodeEffect } from "../../node/mod.ts";
-import type { Cancel } from "../../ports/mod.ts";
+import type { RunOutcome, ServiceNews, UnitNews } from "../../engine/executor/mod.ts";
+import type { Report, Vacancy, Watch } from "../../engine/health/mod.ts";
+import type { NodeEffect } from "../../engine/node/mod.ts";
+import type { Cancel } from "../../foundations/ports/mod.ts";
 
 /** An agent, a fence agent or a unit job that the node wants run. */
 export type AgentRun = Extract<

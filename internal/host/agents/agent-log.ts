@@ -1,4 +1,4 @@
-import type { Log } from "../../ports/mod.ts";
+import type { Log } from "../../foundations/ports/mod.ts";
 import type { AgentRun } from "./agent-host.ts";
 
 /** Of one run. The last lines tell why it failed. */

@@ -1,6 +1,6 @@
-import type { AgentId, RunOutcome, UnitNews } from "../../executor/mod.ts";
-import { BUILT_IN_ALERT } from "../../node/mod.ts";
-import type { Cancel, Log, SpawnResult } from "../../ports/mod.ts";
+import type { AgentId, RunOutcome, UnitNews } from "../../engine/executor/mod.ts";
+import { BUILT_IN_ALERT } from "../../engine/node/mod.ts";
+import type { Cancel, Log, SpawnResult } from "../../foundations/ports/mod.ts";
 import { errnoText } from "../os/errno-text.ts";
 import { clusterOwner } from "../os/ownership.ts";
 import { rootPrefix, underRoot } from "../os/paths.ts";

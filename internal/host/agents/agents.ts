@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, normalize } from "node:path";
-import type { AgentId } from "../../executor/mod.ts";
+import type { AgentId } from "../../engine/executor/mod.ts";
 import { Paths, rootPrefix, underRoot } from "../os/paths.ts";
 
 /** Agents inside the executable, by `ocf:PROVIDER:TYPE` or `stonith:TYPE`. */

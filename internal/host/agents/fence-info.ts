@@ -1,5 +1,5 @@
-import { parseAgentMetadata } from "../../executor/mod.ts";
-import type { FenceAgentInfo, FencerOptions } from "../../fencer/mod.ts";
+import { parseAgentMetadata } from "../../engine/executor/mod.ts";
+import type { FenceAgentInfo, FencerOptions } from "../../engine/fencer/mod.ts";
 import type { AgentHost } from "./agent-host.ts";
 
 const TIMEOUT_MS = 30_000;

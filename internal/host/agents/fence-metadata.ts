@@ -1,4 +1,11 @@
-import { Element, escapeText, type Node, parseXml, printXml, Text } from "../../xml/mod.ts";
+import {
+  Element,
+  escapeText,
+  type Node,
+  parseXml,
+  printXml,
+  Text,
+} from "../../foundations/xml/mod.ts";
 
 /** Parameters that the cluster fills in itself: whatever the agent says, nobody has to give them. */
 const FILLED_IN = ["action", "plug", "port"];

@@ -1,5 +1,5 @@
-import type { RunOutcome } from "../../executor/mod.ts";
-import { outputWithoutSecrets, privateParameters } from "../../secrets/mod.ts";
+import type { RunOutcome } from "../../engine/executor/mod.ts";
+import { outputWithoutSecrets, privateParameters } from "../../foundations/secrets/mod.ts";
 import type { AgentRun } from "./agent-host.ts";
 import { environmentWithSecrets, inputWithSecrets, SECRET } from "./secrets.ts";
 

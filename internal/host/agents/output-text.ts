@@ -1,4 +1,4 @@
-import { declaringUtf8, decodeXml } from "../../xml/mod.ts";
+import { declaringUtf8, decodeXml } from "../../foundations/xml/mod.ts";
 
 /** What an agent printed. Its meta-data may declare another encoding than UTF-8. */
 export function outputText(output: Buffer): string {

@@ -1,6 +1,6 @@
 import { dlopen } from "bun:ffi";
 import { closeSync, constants, readSync, writeSync } from "node:fs";
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import { outputText } from "./output-text.ts";
 
 const O_CLOEXEC = 0o2000000;

@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
-import { withoutInstance } from "../../base/mod.ts";
-import type { SpawnResult } from "../../ports/mod.ts";
+import { withoutInstance } from "../../foundations/base/mod.ts";
+import type { SpawnResult } from "../../foundations/ports/mod.ts";
 import { readRegular } from "../files/regular-file.ts";
 import { underRoot } from "../os/paths.ts";
 

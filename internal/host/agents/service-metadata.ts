@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { unitName } from "../../executor/mod.ts";
+import { unitName } from "../../engine/executor/mod.ts";
 import { unitInfo } from "../systemd/unit-info.ts";
 import { findInitScript } from "./agents.ts";
 

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { canonicalAddress, Ocf } from "../../base/mod.ts";
-import type { RunOutcome, ServiceNews, ServiceStep } from "../../executor/mod.ts";
-import type { Cancel } from "../../ports/mod.ts";
+import type { RunOutcome, ServiceNews, ServiceStep } from "../../engine/executor/mod.ts";
+import { canonicalAddress, Ocf } from "../../foundations/base/mod.ts";
+import type { Cancel } from "../../foundations/ports/mod.ts";
 import { clock } from "../os/clock.ts";
 import { rootPrefix, underRoot } from "../os/paths.ts";
 import { whenProcessEnds } from "../os/process-end.ts";

@@ -1,6 +1,6 @@
 import { fchownSync } from "node:fs";
 import { constants } from "node:os";
-import type { Cancel, Spawn, SpawnRequest, SpawnResult } from "../../ports/mod.ts";
+import type { Cancel, Spawn, SpawnRequest, SpawnResult } from "../../foundations/ports/mod.ts";
 import { clock, within } from "../os/clock.ts";
 import { isZombie } from "../os/process-stat.ts";
 import { withAgentLimits } from "./child-limits.ts";

@@ -1,4 +1,3 @@
-import { ExitCode } from "../../base/mod.ts";
 import type {
   LocalAnswer,
   LocalCommand,
@@ -6,7 +5,8 @@ import type {
   LocalRequest,
   WatchCall,
   WatchLine,
-} from "../../node/mod.ts";
+} from "../../engine/node/mod.ts";
+import { ExitCode } from "../../foundations/base/mod.ts";
 import { namedCaller } from "../os/caller.ts";
 import { errnoOf } from "../os/errno-text.ts";
 import { Paths, underRoot } from "../os/paths.ts";

@@ -1,9 +1,9 @@
 /** What tools ask of the ring and what it answers. Rights and checks are in ring/requests.ts. */
-import type { CmapType, Transport } from "../../corosync-conf/mod.ts";
-import type { RingContact, Silence } from "../../ports/mod.ts";
-import type { Poll, RingView } from "../../qdevice/mod.ts";
-import type { QuorumStatus } from "../../quorum/mod.ts";
-import type { GroupMember } from "../../totem/mod.ts";
+import type { CmapType, Transport } from "../../foundations/corosync-conf/mod.ts";
+import type { RingContact, Silence } from "../../foundations/ports/mod.ts";
+import type { Poll, RingView } from "../../ring/qdevice/mod.ts";
+import type { QuorumStatus } from "../../ring/quorum/mod.ts";
+import type { GroupMember } from "../../ring/totem/mod.ts";
 
 type None = Record<never, never>;
 

@@ -1,4 +1,4 @@
-import type { QuorumStatus } from "../../quorum/mod.ts";
+import type { QuorumStatus } from "../../ring/quorum/mod.ts";
 import { errnoOf } from "../os/errno-text.ts";
 import type { RingOp, RingReply, RingRequest } from "./ring-calls.ts";
 import { FrameKind, FrameReader, jsonBody, jsonFrame } from "./ring-frames.ts";

@@ -1,5 +1,5 @@
-import { localTime, type TimeZone } from "../../base/mod.ts";
-import type { Clock } from "../../ports/mod.ts";
+import { localTime, type TimeZone } from "../../foundations/base/mod.ts";
+import type { Clock } from "../../foundations/ports/mod.ts";
 
 const POLL_MS = 2_000;
 /** Rules know no finer time. */

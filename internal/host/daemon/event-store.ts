@@ -1,8 +1,8 @@
 /** Each program appends its events to a file of its own, as JSON lines. No decision depends on these files. */
 import { join } from "node:path";
-import { printable } from "../../base/mod.ts";
-import type { ClusterEvent, StoredEvent } from "../../events/mod.ts";
-import { withFreeText } from "../../messages/mod.ts";
+import { printable } from "../../foundations/base/mod.ts";
+import type { ClusterEvent, StoredEvent } from "../../foundations/events/mod.ts";
+import { withFreeText } from "../../foundations/messages/mod.ts";
 import { Paths, underRoot } from "../os/paths.ts";
 
 /** A larger file is renamed to FILE.1, which replaces the one before. */

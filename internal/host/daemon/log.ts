@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
-import { DAEMON_FACILITY, printable } from "../../base/mod.ts";
-import { hasPacemakerWording, PacemakerLines, withOwnText } from "../../events/mod.ts";
-import type { Log, LogLevel } from "../../ports/mod.ts";
+import { DAEMON_FACILITY, printable } from "../../foundations/base/mod.ts";
+import { hasPacemakerWording, PacemakerLines, withOwnText } from "../../foundations/events/mod.ts";
+import type { Log, LogLevel } from "../../foundations/ports/mod.ts";
 import { localZone } from "../os/libc-zone.ts";
 import { eventLine } from "./event-store.ts";
 import { descriptorSink, LineQueue, type Sink } from "./line-queue.ts";

@@ -1,9 +1,9 @@
 import { existsSync, fsyncSync, linkSync, lstatSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { Limits } from "../../base/mod.ts";
-import { diskDigest, spelledDiskDigest } from "../../cib/mod.ts";
-import { type Baseline, type Lineage, NO_LINEAGE, type StoredCib } from "../../node/mod.ts";
-import { decodeXml, Element, parseXml, printXml } from "../../xml/mod.ts";
+import { type Baseline, type Lineage, NO_LINEAGE, type StoredCib } from "../../engine/node/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
+import { diskDigest, spelledDiskDigest } from "../../foundations/cib/mod.ts";
+import { decodeXml, Element, parseXml, printXml } from "../../foundations/xml/mod.ts";
 import { disk } from "../files/disk.ts";
 import {
   createClusterFile,

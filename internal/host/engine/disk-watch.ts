@@ -1,7 +1,7 @@
 /** An idle cluster writes nothing, and would notice a hung or full disk only at its next failover. */
 import { fdatasyncSync, ftruncateSync, statSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import type { Clock } from "../../ports/mod.ts";
+import type { Clock } from "../../foundations/ports/mod.ts";
 import { inClusterFolder, openToAppend, withDescriptor } from "../files/regular-file.ts";
 
 const PROBE_MS = 30_000;

@@ -1,6 +1,5 @@
 import { hostname } from "node:os";
-import { ExitCode, type LocalTime, localTime } from "../../base/mod.ts";
-import type { Vacancy, Watch } from "../../health/mod.ts";
+import type { Vacancy, Watch } from "../../engine/health/mod.ts";
 import {
   beginLife,
   type Found,
@@ -13,11 +12,12 @@ import {
   type Search,
   type StoredCib,
   watcherOptions,
-} from "../../node/mod.ts";
-import type { Log, RingEvent, RingPort, Silence } from "../../ports/mod.ts";
-import type { WatcherStatus } from "../../sbd/mod.ts";
-import type { Look } from "../../scheduler/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+} from "../../engine/node/mod.ts";
+import type { WatcherStatus } from "../../engine/sbd/mod.ts";
+import type { Look } from "../../engine/scheduler/mod.ts";
+import { ExitCode, type LocalTime, localTime } from "../../foundations/base/mod.ts";
+import type { Log, RingEvent, RingPort, Silence } from "../../foundations/ports/mod.ts";
+import type { Element } from "../../foundations/xml/mod.ts";
 import type { AgentHost } from "../agents/agent-host.ts";
 import { askRing } from "../clients/ring-control.ts";
 import { watchLocalTime } from "../daemon/clock-watch.ts";

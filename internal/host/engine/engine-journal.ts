@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Log } from "../../ports/mod.ts";
+import type { Log } from "../../foundations/ports/mod.ts";
 import { disk } from "../files/disk.ts";
 
 const ASIDE = "next";

@@ -1,5 +1,5 @@
 /** The lineage of the stored CIB (see node/group/lineage.ts), in two small files beside it. */
-import { type Lineage, lineageSchema, NO_LINEAGE } from "../../node/mod.ts";
+import { type Lineage, lineageSchema, NO_LINEAGE } from "../../engine/node/mod.ts";
 
 /**
  * Power can fail between the writes. A new CIB must never be found with an old `writer`, nor an old

@@ -1,11 +1,11 @@
-import { Limits } from "../../base/mod.ts";
 import {
   admit,
   type LocalAnswer,
   type LocalCommand,
   needsRing,
   type Peer,
-} from "../../node/mod.ts";
+} from "../../engine/node/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import { HttpReader, type HttpRequest } from "./http-reader.ts";
 import { readBody, refusal, response, WATCH_HEAD } from "./local-http.ts";
 import type { RingLoad, Turns } from "./local-turns.ts";

@@ -1,7 +1,7 @@
-import type { ClusterEvent } from "../../events/mod.ts";
-import type { RunOutcome } from "../../executor/mod.ts";
-import { type LocalAnswer, Timers, type WatchLine } from "../../node/mod.ts";
-import type { Cancel, Log, LogLevel } from "../../ports/mod.ts";
+import type { RunOutcome } from "../../engine/executor/mod.ts";
+import { type LocalAnswer, Timers, type WatchLine } from "../../engine/node/mod.ts";
+import type { ClusterEvent } from "../../foundations/events/mod.ts";
+import type { Cancel, Log, LogLevel } from "../../foundations/ports/mod.ts";
 import type { AgentHost, AgentRun } from "../agents/agent-host.ts";
 import { clock, within } from "../os/clock.ts";
 import type { LocalServer } from "./local-server.ts";

@@ -1,6 +1,7 @@
 /** Requests and answers of the local socket as bytes. */
-import { ExitCode, err, Limits, ok, perObject, type Result } from "../../base/mod.ts";
-import type { LocalAnswer, WatchLine } from "../../node/mod.ts";
+
+import type { LocalAnswer, WatchLine } from "../../engine/node/mod.ts";
+import { ExitCode, err, Limits, ok, perObject, type Result } from "../../foundations/base/mod.ts";
 
 const REASONS: Record<number, string> = { 200: "OK", 400: "Bad Request", 404: "Not Found" };
 const QUOTE = 0x22;

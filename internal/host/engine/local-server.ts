@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
-import { Limits, largestGroup } from "../../base/mod.ts";
-import type { LocalAnswer, WatchLine } from "../../node/mod.ts";
+import type { LocalAnswer, WatchLine } from "../../engine/node/mod.ts";
+import { Limits, largestGroup } from "../../foundations/base/mod.ts";
 import { idOf, lookUpAccount } from "../os/accounts.ts";
 import { peerOf } from "../sockets/peer.ts";
 import { Connection, type Listener, type LocalHandler } from "./local-connection.ts";

@@ -1,4 +1,4 @@
-import { type Client, FairQueue, Limits } from "../../base/mod.ts";
+import { type Client, FairQueue, Limits } from "../../foundations/base/mod.ts";
 
 /** While the ring stands still, as when it forms anew, a request gets through this often. */
 const TRICKLE_MS = 50;

@@ -1,5 +1,11 @@
 import type { Socket } from "bun";
-import type { RingEvent, RingMember, RingPort, RingQuorum, Silence } from "../../ports/mod.ts";
+import type {
+  RingEvent,
+  RingMember,
+  RingPort,
+  RingQuorum,
+  Silence,
+} from "../../foundations/ports/mod.ts";
 import {
   FrameKind,
   FrameReader,

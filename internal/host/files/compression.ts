@@ -1,5 +1,5 @@
 /** Saved scheduler inputs are compressed: ours by zstd, the original's by bzip2. People use gzip too. */
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 
 const GZIP_MAGIC = "\x1f\x8b";
 const ZSTD_MAGIC = "\x28\xb5\x2f\xfd";

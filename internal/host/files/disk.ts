@@ -13,7 +13,7 @@ import {
   writeSync,
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { type Disk, DiskError } from "../../ports/mod.ts";
+import { type Disk, DiskError } from "../../foundations/ports/mod.ts";
 
 /** The file system. Every failure but "not there" is a {@link DiskError} with the errno's name. */
 export const disk: Disk = { read, writeAtomic, remove, rename, list };

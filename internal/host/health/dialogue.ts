@@ -1,8 +1,8 @@
 /** What a check says on its connection, and how it reads the answers. */
 import { isIPv6 } from "node:net";
-import { CHECK_USER_AGENT, type CheckTarget } from "../../cib/mod.ts";
-import type { Miss } from "../../events/mod.ts";
-import type { Sample } from "../../health/mod.ts";
+import type { Sample } from "../../engine/health/mod.ts";
+import { CHECK_USER_AGENT, type CheckTarget } from "../../foundations/cib/mod.ts";
+import type { Miss } from "../../foundations/events/mod.ts";
 import { readAnswer } from "./answer.ts";
 
 export type Target = Exclude<CheckTarget, { type: "program" }>;

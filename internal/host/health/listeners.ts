@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { isIP, isIPv6 } from "node:net";
-import { canonicalAddress } from "../../base/mod.ts";
-import type { Miss } from "../../events/mod.ts";
+import { canonicalAddress } from "../../foundations/base/mod.ts";
+import type { Miss } from "../../foundations/events/mod.ts";
 import { ownAddresses } from "../sockets/own-addresses.ts";
 import type { Target } from "./dialogue.ts";
 

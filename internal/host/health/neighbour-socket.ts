@@ -1,7 +1,7 @@
 /** The raw sockets behind `NeighbourPort`. */
 import { dlopen } from "bun:ffi";
 import { closeSync } from "node:fs";
-import { addressBytes } from "../../base/mod.ts";
+import { addressBytes } from "../../foundations/base/mod.ts";
 
 const [AF_INET, AF_INET6, AF_PACKET] = [2, 10, 17];
 const [SOCK_DGRAM, SOCK_RAW] = [2, 3];

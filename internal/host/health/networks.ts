@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { canonicalAddress, sharedBits } from "../../base/mod.ts";
-import type { Miss } from "../../events/mod.ts";
-import { Neighbours, type Sample, type Watch } from "../../health/mod.ts";
+import { Neighbours, type Sample, type Watch } from "../../engine/health/mod.ts";
+import { canonicalAddress, sharedBits } from "../../foundations/base/mod.ts";
+import type { Miss } from "../../foundations/events/mod.ts";
 import { announcement } from "../sockets/announcement.ts";
 import { assignedAddresses, hasAddress, interfaceIndex } from "../sockets/own-addresses.ts";
 import { sendFrames } from "../sockets/packet-socket.ts";

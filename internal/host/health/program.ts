@@ -1,7 +1,7 @@
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
-import { longestWaitMs, type Sample, type Watch } from "../../health/mod.ts";
-import type { Cancel } from "../../ports/mod.ts";
+import { longestWaitMs, type Sample, type Watch } from "../../engine/health/mod.ts";
+import type { Cancel } from "../../foundations/ports/mod.ts";
 import { baseEnvironment } from "../agents/agent-environment.ts";
 import { spawn } from "../agents/spawn.ts";
 import { underRoot } from "../os/paths.ts";

@@ -2,9 +2,9 @@
 
 import { isIP } from "node:net";
 import type { Socket } from "bun";
-import type { Miss } from "../../events/mod.ts";
-import type { Sample } from "../../health/mod.ts";
-import type { Cancel } from "../../ports/mod.ts";
+import type { Sample } from "../../engine/health/mod.ts";
+import type { Miss } from "../../foundations/events/mod.ts";
+import type { Cancel } from "../../foundations/ports/mod.ts";
 import { hasAddress } from "../sockets/own-addresses.ts";
 import { MOST_BYTES } from "./answer.ts";
 import { dialogueOf, type Target } from "./dialogue.ts";

@@ -1,6 +1,6 @@
 /** The kernel's routes, as /proc lists them. */
 import { closeSync, openSync, readSync } from "node:fs";
-import { canonicalAddress } from "../../base/mod.ts";
+import { canonicalAddress } from "../../foundations/base/mod.ts";
 
 /** A router may hold a million routes. */
 const MOST_BYTES = 262_144;

@@ -1,6 +1,6 @@
-import { canonicalAddress } from "../../base/mod.ts";
-import type { FollowedAddress } from "../../cib/mod.ts";
-import { AddressQuestions, QUESTION_MS, type Report } from "../../health/mod.ts";
+import { AddressQuestions, QUESTION_MS, type Report } from "../../engine/health/mod.ts";
+import { canonicalAddress } from "../../foundations/base/mod.ts";
+import type { FollowedAddress } from "../../foundations/cib/mod.ts";
 import { NeighbourSocket } from "./neighbour-socket.ts";
 import { placeOf, propertyOf } from "./networks.ts";
 

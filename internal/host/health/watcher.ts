@@ -5,7 +5,7 @@ import {
   TICK_MS,
   type Vacancy,
   type Watch,
-} from "../../health/mod.ts";
+} from "../../engine/health/mod.ts";
 import { Listeners } from "./listeners.ts";
 import { Networks } from "./networks.ts";
 import { runProgram } from "./program.ts";

@@ -2,7 +2,7 @@
  * Users and groups as the name service (NSS) knows them: files, LDAP, SSSD. It is asked in a process
  * of its own, because a call into libc cannot be given up when a directory server does not answer.
  */
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 
 export interface Account {
   user: string;

@@ -1,5 +1,5 @@
-import type { Instant } from "../../base/mod.ts";
-import type { Cancel, Clock } from "../../ports/mod.ts";
+import type { Instant } from "../../foundations/base/mod.ts";
+import type { Cancel, Clock } from "../../foundations/ports/mod.ts";
 
 /** The longest delay a timer of the runtime takes; longer ones are set in steps. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;

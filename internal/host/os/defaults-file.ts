@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { settingsText } from "../../base/mod.ts";
+import { settingsText } from "../../foundations/base/mod.ts";
 import { Paths, underRoot } from "./paths.ts";
 
 /**

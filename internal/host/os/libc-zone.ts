@@ -1,4 +1,4 @@
-import type { TimeZone } from "../../base/mod.ts";
+import type { TimeZone } from "../../foundations/base/mod.ts";
 
 /** `struct tm` on 64-bit Linux. */
 const TM = { bytes: 56, gmtoff: 40, zone: 48 };

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { VERSION } from "../../base/mod.ts";
+import { VERSION } from "../../foundations/base/mod.ts";
 
 /** The folder that every absolute path of the cluster is taken under; empty on a real machine. */
 export function rootPrefix(): string {

@@ -1,6 +1,6 @@
 import { dlopen } from "bun:ffi";
 import { closeSync } from "node:fs";
-import type { Cancel } from "../../ports/mod.ts";
+import type { Cancel } from "../../foundations/ports/mod.ts";
 import { clock } from "./clock.ts";
 import { statFields } from "./process-stat.ts";
 import { whenReadable } from "./readable.ts";

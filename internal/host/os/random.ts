@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import type { Random } from "../../ports/mod.ts";
+import type { Random } from "../../foundations/ports/mod.ts";
 
 /** The kernel's random numbers, drawn in blocks: a system call per number would be waste. */
 const block = new Uint32Array(64);

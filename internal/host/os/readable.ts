@@ -1,5 +1,5 @@
 import type { Socket } from "bun";
-import type { Cancel } from "../../ports/mod.ts";
+import type { Cancel } from "../../foundations/ports/mod.ts";
 
 /**
  * Waits for a descriptor in the event loop, at no cost while nothing happens. The runtime waits only

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import type { LocalTime } from "../../base/mod.ts";
+import type { LocalTime } from "../../foundations/base/mod.ts";
 import { localZone } from "./libc-zone.ts";
 
 const ZONES = process.env["TZDIR"] || "/usr/share/zoneinfo";

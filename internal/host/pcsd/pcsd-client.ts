@@ -2,7 +2,7 @@
 import { type IncomingMessage, request } from "node:http";
 import { isIP } from "node:net";
 import { connect, type TLSSocket } from "node:tls";
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import { within } from "../os/clock.ts";
 
 interface Destination {

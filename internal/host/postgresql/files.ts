@@ -13,7 +13,12 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { Failure, type Files, type NoteFiles, type Parameters } from "../../postgresql/mod.ts";
+import {
+  Failure,
+  type Files,
+  type NoteFiles,
+  type Parameters,
+} from "../../engine/postgresql/mod.ts";
 import { errnoOf } from "../os/mod.ts";
 import { complaintIn, must } from "./run.ts";
 

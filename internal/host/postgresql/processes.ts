@@ -3,7 +3,6 @@ import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, openSync, statSync } from "node:fs";
 import { release, uptime } from "node:os";
 import { join } from "node:path";
-import { shell } from "../../base/mod.ts";
 import {
   lsnNumber,
   type Machine,
@@ -11,7 +10,8 @@ import {
   type Recovery,
   type Server,
   WORKER_ACTION,
-} from "../../postgresql/mod.ts";
+} from "../../engine/postgresql/mod.ts";
+import { shell } from "../../foundations/base/mod.ts";
 import { ownCommand } from "../agents/mod.ts";
 import { statFields } from "../os/mod.ts";
 import { namesIn, targetOf, textOf } from "./files.ts";

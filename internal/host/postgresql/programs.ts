@@ -1,7 +1,6 @@
 /** PostgreSQL's programs that need no server on this node. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { shell } from "../../base/mod.ts";
 import {
   type Control,
   Failure,
@@ -9,7 +8,8 @@ import {
   lsnText,
   type Parameters,
   type Programs,
-} from "../../postgresql/mod.ts";
+} from "../../engine/postgresql/mod.ts";
+import { shell } from "../../foundations/base/mod.ts";
 import { asOwner, complaintIn, must, program, run } from "./run.ts";
 
 const PROGRESS_MS = 3_000;

@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync, rmSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { dirname } from "node:path";
-import { err, Limits, ok, type Result } from "../../base/mod.ts";
+import { err, Limits, ok, type Result } from "../../foundations/base/mod.ts";
 import { errnoOf } from "../os/mod.ts";
 
 export type ControlRequest = "status" | "shutdown";

@@ -1,7 +1,7 @@
 /** The steps by which an arbitrator and its nodes get their certificates. Each throws what went wrong. */
 import { type KeyObject, X509Certificate } from "node:crypto";
 import { chmodSync, fchmodSync, fchownSync, lchownSync, mkdirSync, rmSync } from "node:fs";
-import { ARBITRATOR_NAME } from "../../qdevice/mod.ts";
+import { ARBITRATOR_NAME } from "../../ring/qdevice/mod.ts";
 import { writeAtomic } from "../files/mod.ts";
 import { idOf } from "../os/mod.ts";
 import { newAuthority, newKey, newRequest, signRequest } from "./authority.ts";

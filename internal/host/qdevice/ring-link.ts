@@ -1,6 +1,6 @@
 /** The connection over which corosync-qdevice is registered with the ring of its node. */
 import { connect } from "node:net";
-import type { Poll, RingView } from "../../qdevice/mod.ts";
+import type { Poll, RingView } from "../../ring/qdevice/mod.ts";
 import type { RingAnswer } from "../clients/mod.ts";
 import { FrameKind, FrameReader, jsonBody, jsonFrame } from "../clients/mod.ts";
 

@@ -3,9 +3,9 @@ import { X509Certificate } from "node:crypto";
 import { connect, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
-import { Limits } from "../../base/mod.ts";
-import type { DeviceSettings } from "../../corosync-conf/mod.ts";
-import type { Stream, StreamEvents } from "../../qdevice/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
+import type { DeviceSettings } from "../../foundations/corosync-conf/mod.ts";
+import type { Stream, StreamEvents } from "../../ring/qdevice/mod.ts";
 import { errnoOf } from "../os/mod.ts";
 import type { Credentials } from "./certificate-store.ts";
 

@@ -1,5 +1,5 @@
 /** Pacemaker's frames: a header of 40 bytes in the sender's byte order, the text, a zero byte. */
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import { bzip2, type Decompressor } from "../files/decompressors.ts";
 import { StreamError } from "./stream.ts";
 

@@ -1,4 +1,4 @@
-import type { NodeEvent } from "../../node/mod.ts";
+import type { NodeEvent } from "../../engine/node/mod.ts";
 import { type Credentials, readCredentials } from "./credentials.ts";
 import { NoGnuTls } from "./gnutls.ts";
 import { SealedStream } from "./sealed-stream.ts";

@@ -1,14 +1,14 @@
 import { randomUUID } from "node:crypto";
-import { Limits } from "../../base/mod.ts";
-import type { ExecutorOptions } from "../../executor/mod.ts";
+import type { ExecutorOptions } from "../../engine/executor/mod.ts";
 import {
   Complaints,
   Remoted,
   type RemotedEffect,
   type RemotedEvent,
   type RemotedOptions,
-} from "../../node/mod.ts";
-import type { Log } from "../../ports/mod.ts";
+} from "../../engine/node/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
+import type { Log } from "../../foundations/ports/mod.ts";
 import type { AgentHost } from "../agents/agent-host.ts";
 import { LocalEffects } from "../engine/local-effects.ts";
 import { listenLocal } from "../engine/local-server.ts";

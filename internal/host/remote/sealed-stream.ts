@@ -10,7 +10,7 @@ import {
   type KeyObject,
   timingSafeEqual,
 } from "node:crypto";
-import { Limits } from "../../base/mod.ts";
+import { Limits } from "../../foundations/base/mod.ts";
 import { type Stream, StreamError } from "./stream.ts";
 
 /**

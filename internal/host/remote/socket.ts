@@ -1,6 +1,6 @@
 import type { Socket, SocketHandler } from "bun";
-import { Limits, largestGroup } from "../../base/mod.ts";
-import type { RemoteProtocol } from "../../node/mod.ts";
+import type { RemoteProtocol } from "../../engine/node/mod.ts";
+import { Limits, largestGroup } from "../../foundations/base/mod.ts";
 import { SocketQueue } from "../sockets/socket-queue.ts";
 import { type Stream, StreamError } from "./stream.ts";
 

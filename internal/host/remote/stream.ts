@@ -1,4 +1,4 @@
-import type { RemoteProtocol } from "../../node/mod.ts";
+import type { RemoteProtocol } from "../../engine/node/mod.ts";
 
 /** The peer is not to be trusted, or says what it cannot say. */
 export class StreamError extends Error {

@@ -1,7 +1,7 @@
 import { dlopen, FFIType, ptr } from "bun:ffi";
 import { closeSync, constants, fstatSync, openSync, readSync, statSync, writeSync } from "node:fs";
-import { err, ok, type Result } from "../../base/mod.ts";
-import type { OpenMode, SectorRequest } from "../../sbd/mod.ts";
+import type { OpenMode, SectorRequest } from "../../engine/sbd/mod.ts";
+import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { errnoOf, errnoText, rootPrefix, underRoot } from "../os/mod.ts";
 
 const BLKSSZGET = 0x1268;

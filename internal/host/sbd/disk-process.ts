@@ -5,8 +5,8 @@
  */
 import { readSync, writeFileSync } from "node:fs";
 import type { Subprocess } from "bun";
-import { err, type Result } from "../../base/mod.ts";
-import type { SectorPort, SectorRequest } from "../../sbd/mod.ts";
+import type { SectorPort, SectorRequest } from "../../engine/sbd/mod.ts";
+import { err, type Result } from "../../foundations/base/mod.ts";
 import { ownCommand } from "../agents/mod.ts";
 import { BlockDevice } from "./block-device.ts";
 

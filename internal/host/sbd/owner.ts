@@ -1,8 +1,8 @@
 import { dlopen } from "bun:ffi";
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { join } from "node:path";
-import type { Log } from "../../ports/mod.ts";
-import { type WatcherStatus, watchdogOwner } from "../../sbd/mod.ts";
+import { type WatcherStatus, watchdogOwner } from "../../engine/sbd/mod.ts";
+import type { Log } from "../../foundations/ports/mod.ts";
 import { Paths, underRoot } from "../os/mod.ts";
 import { watcherStatusFile } from "./records.ts";
 

@@ -3,7 +3,7 @@ import { dlopen, FFIType } from "bun:ffi";
 import { constants, mkdirSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import type { ZodType } from "zod";
-import { ClusterReport, WatcherStatus } from "../../sbd/mod.ts";
+import { ClusterReport, WatcherStatus } from "../../engine/sbd/mod.ts";
 import { Paths, underRoot } from "../os/mod.ts";
 
 const CLOCK_MONOTONIC = 1;

@@ -1,5 +1,5 @@
 import { readlinkSync, writeFileSync } from "node:fs";
-import type { Pill } from "../../sbd/mod.ts";
+import type { Pill } from "../../engine/sbd/mod.ts";
 import { panic } from "../daemon/mod.ts";
 import { rootPrefix } from "../os/mod.ts";
 

@@ -17,7 +17,7 @@ import {
   type TestedWatchdog,
   type WatchdogProof,
   WatchdogTest,
-} from "../../sbd/mod.ts";
+} from "../../engine/sbd/mod.ts";
 import { Paths, readDefaults, underRoot } from "../os/mod.ts";
 import { listWatchdogs, orElse } from "./watchdog-list.ts";
 

@@ -1,5 +1,5 @@
-import type { Log } from "../../ports/mod.ts";
-import { type ClusterReport, type DiskStatus, isWatching } from "../../sbd/mod.ts";
+import { type ClusterReport, type DiskStatus, isWatching } from "../../engine/sbd/mod.ts";
+import type { Log } from "../../foundations/ports/mod.ts";
 import { clusterReportFile, machineClockMs, watcherStatusFile } from "./records.ts";
 
 /** The side of the engine or the remote daemon in the exchange with the SBD watcher. */

@@ -1,6 +1,6 @@
 import { dlopen } from "bun:ffi";
 import { closeSync } from "node:fs";
-import type { Cancel } from "../../ports/mod.ts";
+import type { Cancel } from "../../foundations/ports/mod.ts";
 import { clock } from "../os/clock.ts";
 import { whenReadable } from "../os/readable.ts";
 

@@ -1,5 +1,5 @@
 import { CString, dlopen, FFIType, type Pointer, ptr, read } from "bun:ffi";
-import { canonicalAddress } from "../../base/mod.ts";
+import { canonicalAddress } from "../../foundations/base/mod.ts";
 
 const AF_INET = 2;
 const AF_INET6 = 10;

@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Log } from "../../ports/mod.ts";
+import type { Log } from "../../foundations/ports/mod.ts";
 import { makeOpenFolder } from "../os/umask.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { isTrigger } from "../../executor/mod.ts";
+import { isTrigger } from "../../engine/executor/mod.ts";
 import type { Over } from "./systemd-bus.ts";
 import { TARGET } from "./systemd-drop-ins.ts";
 import type { SystemdManager } from "./systemd-manager.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { Ocf } from "../../base/mod.ts";
-import type { RunOutcome, UnitNews } from "../../executor/mod.ts";
-import type { Cancel, Log } from "../../ports/mod.ts";
+import type { RunOutcome, UnitNews } from "../../engine/executor/mod.ts";
+import { Ocf } from "../../foundations/base/mod.ts";
+import type { Cancel, Log } from "../../foundations/ports/mod.ts";
 import type { UnitHost } from "../agents/agent-runner.ts";
 import { clock, within } from "../os/clock.ts";
 import { Paths, rootPrefix } from "../os/paths.ts";

@@ -1,4 +1,4 @@
-import type { UnitNews } from "../../executor/mod.ts";
+import type { UnitNews } from "../../engine/executor/mod.ts";
 import { isUp, type UnitState } from "./systemd-manager.ts";
 
 /** Tells a crash from an orderly stop or restart, for the units that the cluster has used. */

@@ -1,5 +1,5 @@
-import type { JobReport } from "../../cib/mod.ts";
-import type { UnitNews } from "../../executor/mod.ts";
+import type { UnitNews } from "../../engine/executor/mod.ts";
+import type { JobReport } from "../../foundations/cib/mod.ts";
 import type { UnitState } from "./systemd-manager.ts";
 
 /** Follows the jobs of the triggers that run here. systemd forgets a job's failure when the next run begins. */

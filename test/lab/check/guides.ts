@@ -1,6 +1,6 @@
 /** The clusters of the guides on the lab's machines, and `muster check` on them. */
-import type { SingleFailure } from "../../../internal/check/mod.ts";
-import type { Finding } from "../../../internal/status/mod.ts";
+import type { SingleFailure } from "../../../internal/reports/check/mod.ts";
+import type { Finding } from "../../../internal/reports/status/mod.ts";
 import { install, must, on, until } from "../machines.ts";
 import { holderOf, rest, VIP } from "../services.ts";
 

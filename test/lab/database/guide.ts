@@ -1,7 +1,7 @@
 /** PostgreSQL by the commands of database.md. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Overview } from "../../../internal/status/mod.ts";
+import type { Overview } from "../../../internal/reports/status/mod.ts";
 import { stepsOf } from "../../harness/guide.ts";
 import { ensure } from "../checks.ts";
 import { LAB_DIR, lab, must, on, until } from "../machines.ts";

@@ -1,5 +1,5 @@
 /** The findings about data, settings and unwatched units must not be raised for a service that is built correctly. */
-import type { Finding } from "../../../internal/status/mod.ts";
+import type { Finding } from "../../../internal/reports/status/mod.ts";
 import { ensure } from "../checks.ts";
 import { on } from "../machines.ts";
 

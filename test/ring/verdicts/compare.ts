@@ -5,8 +5,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { loadConfig } from "../../../internal/ring/config.ts";
-import { judgeFile } from "../../../internal/ring/verdict.ts";
+import { loadConfig } from "../../../internal/host/ring-daemon/config.ts";
+import { judgeFile } from "../../../internal/host/ring-daemon/verdict.ts";
 import { EDITS_FILE, GENERATIONS, readEdits, writeCase } from "./corpus.ts";
 
 const [root = "", flag] = process.argv.slice(2);

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, deeds, pairs, service, settle } from "../clusters.ts";
 

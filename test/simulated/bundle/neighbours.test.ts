@@ -1,7 +1,7 @@
 /** A promotable bundle beside a guest, and before other services. */
 import { expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { meta } from "../../simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";

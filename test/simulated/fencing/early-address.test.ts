@@ -1,7 +1,7 @@
 /** "Why an address may move before the fencing" in internal/README.md, and what that must not disturb. */
 import { expect, setDefaultTimeout, test } from "bun:test";
-import { explainResource } from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { explainResource } from "../../../internal/reports/explain/mod.ts";
 import { answersFor } from "../../simulator/address-watch.ts";
 import { earlyAddress } from "../../simulator/configuration.ts";
 import { WatchdogSite } from "./watchdog-site.ts";

@@ -1,9 +1,9 @@
 /** The clusters of `muster init`, with watchdog-lease. Every fencing is judged by what really runs. */
 
 import { expect, setDefaultTimeout, test } from "bun:test";
-import { resetCause } from "../../../internal/forecast/mod.ts";
-import { recordedAttribute } from "../../../internal/node/adapters/attributes.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import { recordedAttribute } from "../../../internal/engine/node/adapters/attributes.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { resetCause } from "../../../internal/reports/forecast/mod.ts";
 import { type SiteOptions, WatchdogSite } from "./watchdog-site.ts";
 
 setDefaultTimeout(120_000);

@@ -1,7 +1,7 @@
 /** A node that empties itself and lives on looks like one that has booted, and none is reset without a reason. */
 import { describe, expect, setDefaultTimeout, test } from "bun:test";
-import { switchRestartResets } from "../../../internal/forecast/mod.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { switchRestartResets } from "../../../internal/reports/forecast/mod.ts";
 import { meta, monitor, primitive } from "../../simulator/configuration.ts";
 import { INIT_WATCHDOG_MS } from "../../simulator/watchdogs/init.ts";
 import { WatchdogSite } from "./watchdog-site.ts";

@@ -1,7 +1,7 @@
 /** What each node's own records say of a fault in the cluster of `muster init`. */
 
 import { expect, setDefaultTimeout, test } from "bun:test";
-import { downtimeText, incidentsOf } from "../../../internal/timeline/mod.ts";
+import { downtimeText, incidentsOf } from "../../../internal/reports/timeline/mod.ts";
 import { meta, nvpair } from "../../simulator/configuration.ts";
 import { Files } from "../../simulator/reports/files.ts";
 import { WatchdogSite } from "./watchdog-site.ts";

@@ -3,7 +3,7 @@
  * service from running twice. Those of steps 7 and 8 are in watchdog-lease.test.ts. test/sim/lease-bugs.ts takes each step away.
  */
 import { expect, setDefaultTimeout, test } from "bun:test";
-import { Contact } from "../../../internal/totem/contact.ts";
+import { Contact } from "../../../internal/ring/totem/contact.ts";
 import { meta, primitive } from "../../simulator/configuration.ts";
 import { WatchdogSite } from "./watchdog-site.ts";
 

@@ -1,6 +1,6 @@
 /** A guest whose connection is written out, with the meta attribute `container`, is a guest like any other. */
 import { expect, test } from "bun:test";
-import { isGuest, isLiveGuestConnection } from "../../../internal/cib/mod.ts";
+import { isGuest, isLiveGuestConnection } from "../../../internal/foundations/cib/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, connectionTo, pairs, service, settle } from "../clusters.ts";

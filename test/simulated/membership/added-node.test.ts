@@ -1,8 +1,8 @@
 /** `pcs cluster node add` without `--start`: the node is in corosync.conf, and has never run. */
 
 import { expect, test } from "bun:test";
-import { neverStartedState } from "../../../internal/controller/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { neverStartedState } from "../../../internal/engine/controller/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
 import { cibOf, fenced, machines, service, settle } from "../clusters.ts";
 

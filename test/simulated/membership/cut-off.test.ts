@@ -1,8 +1,8 @@
 /** An engine crashes during an operation, whose work a probe does not see yet. */
 import { expect, test } from "bun:test";
-import { OpStatus } from "../../../internal/executor/mod.ts";
-import { CutOffOperations } from "../../../internal/node/history/cut-off.ts";
-import { Journal } from "../../../internal/node/journal.ts";
+import { OpStatus } from "../../../internal/engine/executor/mod.ts";
+import { CutOffOperations } from "../../../internal/engine/node/history/cut-off.ts";
+import { Journal } from "../../../internal/engine/node/journal.ts";
 import {
   cibOf,
   crash,

@@ -1,6 +1,6 @@
 /** A tool overwrites what only the DC can know. */
 import { expect, test } from "bun:test";
-import { rulesOf } from "../../../internal/scheduler/mod.ts";
+import { rulesOf } from "../../../internal/engine/scheduler/mod.ts";
 import { running, service, settle } from "../clusters.ts";
 
 test("a configuration without have-watchdog does not end fencing by watchdog", () => {

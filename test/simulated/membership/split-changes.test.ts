@@ -1,7 +1,7 @@
 /** Whose copy of the CIB wins after a fencing, and what is said of the changes that are lost. */
 import { expect, test } from "bun:test";
-import type { Offer } from "../../../internal/node/group/messages.ts";
-import { winningCopy } from "../../../internal/node/group/winning-copy.ts";
+import type { Offer } from "../../../internal/engine/node/group/messages.ts";
+import { winningCopy } from "../../../internal/engine/node/group/winning-copy.ts";
 import { SplitCluster, simulateSplitChanges } from "../../simulator/split-changes.ts";
 
 test.each([1, 2, 3, 4])("the fenced node's changes are discarded and kept, seed %d", (seed) => {

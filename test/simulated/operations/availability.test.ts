@@ -1,13 +1,13 @@
 /** The record that the nodes make of their events, beside what the simulated service really did. */
 import { expect, test } from "bun:test";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import {
   figuresOf,
   type Lanes,
   merge,
   observe,
   type Position,
-} from "../../../internal/availability/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/availability/mod.ts";
 import { Files } from "../../simulator/reports/files.ts";
 import { running, service } from "../clusters.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { applyStop, setJobBans } from "../../../internal/cib/mod.ts";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { applyStop, setJobBans } from "../../../internal/foundations/cib/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
 import { running, service, settle } from "../clusters.ts";
 

@@ -1,7 +1,7 @@
 /** A migration that fails must not cost more than it has to. */
 import { expect, test } from "bun:test";
-import { setJobBans } from "../../../internal/cib/mod.ts";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { setJobBans } from "../../../internal/foundations/cib/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { pairs, running, service, settle, standby } from "../clusters.ts";
 
 /** `svm` runs on node3. `done` fills with what follows. */

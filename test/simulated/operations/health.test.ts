@@ -1,9 +1,9 @@
 import { describe, expect, test } from "bun:test";
-import { settingMistake } from "../../../internal/cib/mistakes/settings.ts";
-import { explainResource, explanationText } from "../../../internal/explain/mod.ts";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { incidentsOf } from "../../../internal/timeline/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { settingMistake } from "../../../internal/foundations/cib/mistakes/settings.ts";
+import { explainResource, explanationText } from "../../../internal/reports/explain/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
+import { incidentsOf } from "../../../internal/reports/timeline/mod.ts";
 import { simulateClients } from "../../simulator/clients/run.ts";
 import { Site } from "../../simulator/clients/site.ts";
 import { meta } from "../../simulator/configuration.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
-import type { DcEvent } from "../../../internal/controller/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import type { DcEvent } from "../../../internal/engine/controller/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { controllerOf, running } from "../clusters.ts";
 
 test.each([1, 4])("a busy DC that is asked %d times idleWaiters", (times) => {

@@ -1,6 +1,6 @@
 /** When the built-in alert agent runs, and on which node. */
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
-import { Node } from "../../../internal/node/mod.ts";
+import { Node } from "../../../internal/engine/node/mod.ts";
 import { Site } from "../../simulator/clients/site.ts";
 import { running, service, setProperty, settle } from "../clusters.ts";
 

@@ -1,6 +1,6 @@
 /** What `muster status` lists on each node, from the events that the engines really record. */
 import { expect, test } from "bun:test";
-import { incidentsOf } from "../../../internal/timeline/mod.ts";
+import { incidentsOf } from "../../../internal/reports/timeline/mod.ts";
 import { Files } from "../../simulator/reports/files.ts";
 import { running, service, unit } from "../clusters.ts";
 

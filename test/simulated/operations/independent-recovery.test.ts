@@ -1,8 +1,8 @@
 /** With `independent-recovery`, a slow operation delays only what is tied to it. */
 import { describe, expect, test } from "bun:test";
-import { explainResource } from "../../../internal/explain/mod.ts";
-import { schedule, unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { factsOf, judge, withDueStarts } from "../../../internal/status/mod.ts";
+import { schedule, unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { explainResource } from "../../../internal/reports/explain/mod.ts";
+import { factsOf, judge, withDueStarts } from "../../../internal/reports/status/mod.ts";
 import { Checkers } from "../../simulator/checkers.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
 import { Site } from "../../simulator/remote/site.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { throttledLimit } from "../../../internal/controller/mod.ts";
+import { throttledLimit } from "../../../internal/engine/controller/mod.ts";
 import { expectUnharmed, machines, running, service, settle, standby } from "../clusters.ts";
 
 function names(count: number): string[] {

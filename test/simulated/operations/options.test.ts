@@ -1,7 +1,7 @@
 /** Cluster options that only a running cluster heeds. */
 
 import { expect, test } from "bun:test";
-import { propertiesOf } from "../../../internal/cib/mod.ts";
+import { propertiesOf } from "../../../internal/foundations/cib/mod.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
 import {
   controllerOf,

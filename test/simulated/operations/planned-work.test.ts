@@ -1,10 +1,7 @@
 /** The drill and the lock as they ship, against simulated engines. */
 
 import { expect, test } from "bun:test";
-import { err, ok } from "../../../internal/base/mod.ts";
-import { diffCib, LEASE_MS, loosenVersion } from "../../../internal/cib/mod.ts";
-import type { DrillSite } from "../../../internal/drill/mod.ts";
-import { judge } from "../../../internal/status/mod.ts";
+import type { DrillSite } from "../../../internal/administration/drill/mod.ts";
 import {
   firstOf,
   healthOf,
@@ -13,8 +10,11 @@ import {
   snapshotOf,
   Watch,
   withLock,
-} from "../../../internal/work/mod.ts";
-import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/administration/work/mod.ts";
+import { err, ok } from "../../../internal/foundations/base/mod.ts";
+import { diffCib, LEASE_MS, loosenVersion } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { judge } from "../../../internal/reports/status/mod.ts";
 import { drillAt } from "../../harness/planned-jobs.ts";
 import { fakeRunner } from "../../harness/runner.ts";
 import { Site } from "../../simulator/clients/site.ts";

@@ -1,7 +1,7 @@
 /** A failure in the history of a node that is shut down can keep a resource off all nodes. */
 import { expect, test } from "bun:test";
-import { cleanupOf, offlineFailures } from "../../../internal/controller/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { cleanupOf, offlineFailures } from "../../../internal/engine/controller/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 test.each([
   ["offline", "down", "stop", 0, true],

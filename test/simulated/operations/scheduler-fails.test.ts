@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import type { DcEvent } from "../../../internal/controller/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import type { DcEvent } from "../../../internal/engine/controller/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { controllerOf, running } from "../clusters.ts";
 
 test("a scheduler that failed is asked again, ever more rarely", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { soleResources } from "../../../internal/controller/mod.ts";
+import { soleResources } from "../../../internal/engine/controller/mod.ts";
 import { meta, paperCluster } from "../../harness/paper-cluster.ts";
 import { running, service } from "../clusters.ts";
 

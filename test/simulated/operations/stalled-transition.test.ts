@@ -1,7 +1,7 @@
 /** Actions that wait for each other never run, and nothing fails. */
 import { expect, test } from "bun:test";
-import type { DcEvent } from "../../../internal/controller/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import type { DcEvent } from "../../../internal/engine/controller/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { controllerOf, machines, running, service } from "../clusters.ts";
 
 const resources = service("a") + service("b");

@@ -1,5 +1,5 @@
 import { expect, spyOn, test } from "bun:test";
-import { Alerts } from "../../../internal/node/alerts/alerts.ts";
+import { Alerts } from "../../../internal/engine/node/alerts/alerts.ts";
 import { simulateRemotes } from "../../simulator/remote/run.ts";
 
 const LIMIT_MS = 300_000;

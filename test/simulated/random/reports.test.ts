@@ -1,9 +1,9 @@
 /** The reports of random runs are true, and the yardstick notices when they are not. */
 
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
-import { say } from "../../../internal/messages/mod.ts";
-import { Unreported } from "../../../internal/node/alerts/unreported.ts";
-import { Causes } from "../../../internal/timeline/causes.ts";
+import { Unreported } from "../../../internal/engine/node/alerts/unreported.ts";
+import { say } from "../../../internal/foundations/messages/mod.ts";
+import { Causes } from "../../../internal/reports/timeline/causes.ts";
 import { COMMAND_NAMES, parseScript } from "../../simulator/mod.ts";
 import { measureReports } from "../../simulator/reports/yardstick.ts";
 

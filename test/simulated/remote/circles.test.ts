@@ -1,6 +1,6 @@
 /** The orders that a guest implies close a circle with the configured ones. Pacemaker stands still in each. */
 import { expect, test } from "bun:test";
-import { concessionNotices, schedule } from "../../../internal/scheduler/mod.ts";
+import { concessionNotices, schedule } from "../../../internal/engine/scheduler/mod.ts";
 import { meta } from "../../simulator/configuration.ts";
 import { GUESTS, place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";

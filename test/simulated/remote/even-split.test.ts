@@ -1,6 +1,6 @@
 /** Both halves of a pair have quorum. The one that is about to be fenced must leave the remote nodes to the other. */
 import { expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, connectionTo, service, setProperty, standby } from "../clusters.ts";

@@ -1,6 +1,6 @@
 /** A remote host's daemon is restarted in maintenance. Its replica's state may be older than its own. */
 import { expect, test } from "bun:test";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, connectionTo, deeds, service, setProperty, settle } from "../clusters.ts";

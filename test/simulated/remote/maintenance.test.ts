@@ -1,8 +1,8 @@
 /** A remote node's daemon is stopped in maintenance, as for an upgrade. Its service runs on. */
 import { expect, test } from "bun:test";
-import { historiesOf } from "../../../internal/cib/mod.ts";
-import { findNodeState } from "../../../internal/controller/mod.ts";
-import { routerOf } from "../../../internal/node/remote/takeover.ts";
+import { findNodeState } from "../../../internal/engine/controller/mod.ts";
+import { routerOf } from "../../../internal/engine/node/remote/takeover.ts";
+import { historiesOf } from "../../../internal/foundations/cib/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, connectionTo, pairs, service, settle } from "../clusters.ts";

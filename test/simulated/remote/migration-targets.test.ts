@@ -1,9 +1,9 @@
 /** A new driver may be asked to stop a service on a remote node while its migration still goes on. */
 import { expect, test } from "bun:test";
-import { Ocf } from "../../../internal/base/mod.ts";
-import type { HistoryResult } from "../../../internal/controller/dc-types.ts";
-import { MigrationTargets } from "../../../internal/controller/migrating.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import type { HistoryResult } from "../../../internal/engine/controller/dc-types.ts";
+import { MigrationTargets } from "../../../internal/engine/controller/migrating.ts";
+import { Ocf } from "../../../internal/foundations/base/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const PENDING = 'operation="migrate_to" migrate_target="far2" op-status="-1" rc-code="193"';
 const DONE = 'operation="migrate_to" migrate_target="far2" op-status="0" rc-code="0"';

@@ -1,6 +1,6 @@
 /** A remote node that runs muster's daemon and its SBD watcher without disks. No fence device works. */
 import { expect, test } from "bun:test";
-import { checkedWatchdogs } from "../../../internal/fencer/mod.ts";
+import { checkedWatchdogs } from "../../../internal/engine/fencer/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, connectionTo, service, setProperty, settle } from "../clusters.ts";

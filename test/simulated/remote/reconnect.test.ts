@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import {

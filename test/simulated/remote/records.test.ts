@@ -1,11 +1,11 @@
 import { expect, test } from "bun:test";
-import { ActionRunner } from "../../../internal/controller/dc-actions.ts";
-import type { DcEffect, DcOptions } from "../../../internal/controller/dc-types.ts";
-import { readGraph, Transition } from "../../../internal/controller/mod.ts";
-import { Slots } from "../../../internal/controller/slots.ts";
-import { Transitions } from "../../../internal/controller/transitions.ts";
-import { Executor } from "../../../internal/executor/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { ActionRunner } from "../../../internal/engine/controller/dc-actions.ts";
+import type { DcEffect, DcOptions } from "../../../internal/engine/controller/dc-types.ts";
+import { readGraph, Transition } from "../../../internal/engine/controller/mod.ts";
+import { Slots } from "../../../internal/engine/controller/slots.ts";
+import { Transitions } from "../../../internal/engine/controller/transitions.ts";
+import { Executor } from "../../../internal/engine/executor/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { running, service, settle, status } from "../clusters.ts";
 
 const UUID = "00000000-0000-0000-0000-000000000001";

@@ -1,6 +1,6 @@
 /** Services migrate live while their node's connection moves, and outlast that move by different times. */
 import { expect, test } from "bun:test";
-import { SuppressedActions } from "../../../internal/controller/suppressed.ts";
+import { SuppressedActions } from "../../../internal/engine/controller/suppressed.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, connectionTo, deeds, pairs, service, status } from "../clusters.ts";

@@ -1,7 +1,7 @@
 /** A name is used again, or in another case, and what its former holder has left stays in the CIB. */
 import { expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import { cibOf, fenced, pairs, running, service, setMeta, settle, status } from "../clusters.ts";

@@ -1,8 +1,8 @@
 /** The state of a member that was added later stands behind those of the remote nodes. */
 import { expect, test } from "bun:test";
-import { readGraph } from "../../../internal/controller/mod.ts";
-import { schedule, unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { readGraph } from "../../../internal/engine/controller/mod.ts";
+import { schedule, unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import {

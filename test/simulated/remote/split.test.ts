@@ -1,6 +1,6 @@
 /** A driver comes back from a split before it is fenced, and another member has connected meanwhile. */
 import { expect, test } from "bun:test";
-import { LrmdRequests } from "../../../internal/node/remote/lrmd/requests.ts";
+import { LrmdRequests } from "../../../internal/engine/node/remote/lrmd/requests.ts";
 import { PROMOTABLE, place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import {

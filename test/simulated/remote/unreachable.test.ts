@@ -1,7 +1,7 @@
 /** A connection migrates to a member that cannot reach its remote node. */
 import { expect, test } from "bun:test";
-import { routerOf } from "../../../internal/node/remote/takeover.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { routerOf } from "../../../internal/engine/node/remote/takeover.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";
 import {

@@ -1,8 +1,8 @@
 /** sbd on a remote node feeds its watchdog for as long as it reaches the cluster. */
 import { expect, test } from "bun:test";
-import { newLink } from "../../../internal/node/remote/link.ts";
-import { missedChanges } from "../../../internal/node/remote/state.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { newLink } from "../../../internal/engine/node/remote/link.ts";
+import { missedChanges } from "../../../internal/engine/node/remote/state.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { sbdWords } from "../../harness/sbd-words.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";

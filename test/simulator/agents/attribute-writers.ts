@@ -1,5 +1,5 @@
 /** Agents that write node attributes, as most real ones do, and the check that none of those outlives a fencing. */
-import { statesOf, transientPairsOf } from "../../../internal/cib/mod.ts";
+import { statesOf, transientPairsOf } from "../../../internal/foundations/cib/mod.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import { SeededRandom } from "../random.ts";
 import { type Command, each, nothing, setting } from "../stage.ts";

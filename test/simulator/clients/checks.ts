@@ -1,4 +1,3 @@
-import { addressOf } from "../../../internal/cib/mod.ts";
 import {
   AddressQuestions,
   type Attempt,
@@ -9,7 +8,8 @@ import {
   TICK_MS,
   type Vacancy,
   type Watch,
-} from "../../../internal/health/mod.ts";
+} from "../../../internal/engine/health/mod.ts";
+import { addressOf } from "../../../internal/foundations/cib/mod.ts";
 import type { Machine, MachineContext } from "../machine.ts";
 import { GATEWAY } from "./view.ts";
 

@@ -1,5 +1,5 @@
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { factsOf, judge, type Overview } from "../../../internal/status/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { factsOf, judge, type Overview } from "../../../internal/reports/status/mod.ts";
 import { SimulatedCluster } from "../cluster.ts";
 import { meta, monitor, nvpair, primitive } from "../configuration.ts";
 import type { ClientView } from "./view.ts";

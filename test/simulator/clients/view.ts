@@ -1,4 +1,4 @@
-import type { Miss } from "../../../internal/events/mod.ts";
+import type { Miss } from "../../../internal/foundations/events/mod.ts";
 import type { World } from "../world.ts";
 
 export const GATEWAY = "gateway";

@@ -4,7 +4,7 @@ import {
   clusterOf,
   type SingleFailure,
   withSurvey,
-} from "../../../internal/check/mod.ts";
+} from "../../../internal/reports/check/mod.ts";
 import { Administrator } from "../administrator.ts";
 import { whole } from "../checkers.ts";
 import type { SimulatedCluster } from "../cluster.ts";

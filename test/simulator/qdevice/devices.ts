@@ -1,11 +1,11 @@
 /** The arbitrator and each node's corosync-qdevice: the code that ships, on a network that is made up. */
-import type { Log } from "../../../internal/ports/mod.ts";
+import type { Log } from "../../../internal/foundations/ports/mod.ts";
 import {
   Arbitrator,
   DeviceClient,
   type Stream,
   type StreamEvents,
-} from "../../../internal/qdevice/mod.ts";
+} from "../../../internal/ring/qdevice/mod.ts";
 import type { EventQueue } from "../event-queue.ts";
 import type { SeededRandom } from "../random.ts";
 import type { RingProcess } from "../ring/process.ts";

@@ -1,6 +1,6 @@
 /** Processes, and the TCP connections between them and the arbitrator. */
-import type { Clock } from "../../../internal/ports/mod.ts";
-import type { Stream, StreamEvents } from "../../../internal/qdevice/mod.ts";
+import type { Clock } from "../../../internal/foundations/ports/mod.ts";
+import type { Stream, StreamEvents } from "../../../internal/ring/qdevice/mod.ts";
 import type { EventQueue } from "../event-queue.ts";
 
 const WIRE_MS = 1;

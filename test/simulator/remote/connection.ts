@@ -1,4 +1,4 @@
-import type { NodeEvent, RemotedEvent } from "../../../internal/node/mod.ts";
+import type { NodeEvent, RemotedEvent } from "../../../internal/engine/node/mod.ts";
 import type { EventQueue } from "../event-queue.ts";
 import type { RemoteMachine } from "./machine.ts";
 

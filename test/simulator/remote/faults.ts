@@ -1,4 +1,4 @@
-import type { LocalCommand } from "../../../internal/node/mod.ts";
+import type { LocalCommand } from "../../../internal/engine/node/mod.ts";
 import { meta, nvpair } from "../configuration.ts";
 import type { Machine } from "../machine.ts";
 import { RELOADABLE } from "../world.ts";

@@ -1,11 +1,11 @@
-import { ok } from "../../../internal/base/mod.ts";
 import {
   Remoted,
   type RemotedEffect,
   type RemotedEvent,
   Timers,
-} from "../../../internal/node/mod.ts";
-import { type ClusterReport, readSettings, Watcher } from "../../../internal/sbd/mod.ts";
+} from "../../../internal/engine/node/mod.ts";
+import { type ClusterReport, readSettings, Watcher } from "../../../internal/engine/sbd/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import { queueClock } from "../shared-disks.ts";
 import type { Connection, Dialect } from "./connection.ts";

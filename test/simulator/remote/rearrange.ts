@@ -1,6 +1,6 @@
 /** An administrator changes a random layout, several things at once, and something fails. The cluster has to carry it all out. */
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { meta } from "../configuration.ts";
 import { SeededRandom } from "../random.ts";
 import { MEMBERS, parameter, place } from "./configuration.ts";

@@ -1,5 +1,5 @@
 /** Scripted scenarios on a {@link Site}: three members, two remote nodes, a guest and a promotable bundle. */
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
 import { COMMANDS } from "../commands.ts";
 import { play } from "../scenario.ts";
 import { parseScript, ScriptError } from "../script.ts";

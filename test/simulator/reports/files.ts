@@ -1,7 +1,11 @@
 /** What a simulated machine would have on its disk for `muster status` and the alert to read. */
-import type { NodeEffect } from "../../../internal/node/mod.ts";
-import { type Facts, type NodeRecords, timelineFactsOf } from "../../../internal/timeline/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import type { NodeEffect } from "../../../internal/engine/node/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import {
+  type Facts,
+  type NodeRecords,
+  timelineFactsOf,
+} from "../../../internal/reports/timeline/mod.ts";
 import type { Machine } from "../machine.ts";
 
 export class Files {

@@ -2,10 +2,14 @@
  * Compares what `muster status` and the alert report with what really happened. It reads the English
  * sentences, as an administrator would, whenever the cluster has come to rest.
  */
-import type { NodeEffect } from "../../../internal/node/mod.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { factsOf, judge } from "../../../internal/status/mod.ts";
-import { type Absence, type Incident, incidentsOf } from "../../../internal/timeline/mod.ts";
+import type { NodeEffect } from "../../../internal/engine/node/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { factsOf, judge } from "../../../internal/reports/status/mod.ts";
+import {
+  type Absence,
+  type Incident,
+  incidentsOf,
+} from "../../../internal/reports/timeline/mod.ts";
 import { whole } from "../checkers.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";

@@ -1,4 +1,4 @@
-import type { Transport } from "../../../internal/member/mod.ts";
+import type { Transport } from "../../../internal/ring/member/mod.ts";
 
 /** Totem's packets from node to node as they are, without links or keys: what udpu does. */
 export function bareTransport(

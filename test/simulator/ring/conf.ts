@@ -1,7 +1,7 @@
 /** corosync.conf of simulated nodes. */
-import { err, ok, type Result } from "../../../internal/base/mod.ts";
-import { addressNames, parseConf } from "../../../internal/corosync-conf/mod.ts";
-import { type ConfFile, interpret, type RingConfig } from "../../../internal/member/mod.ts";
+import { err, ok, type Result } from "../../../internal/foundations/base/mod.ts";
+import { addressNames, parseConf } from "../../../internal/foundations/corosync-conf/mod.ts";
+import { type ConfFile, interpret, type RingConfig } from "../../../internal/ring/member/mod.ts";
 
 /** What an administrator means the file to say. */
 export interface Plan {

@@ -1,5 +1,5 @@
-import { type KnetPorts, KnetTransport } from "../../../internal/ring/mod.ts";
-import { KnetCrypto } from "../../../internal/wire/mod.ts";
+import { type KnetPorts, KnetTransport } from "../../../internal/host/ring-daemon/mod.ts";
+import { KnetCrypto } from "../../../internal/ring/wire/mod.ts";
 import type { Clock, RingProcess } from "./process.ts";
 
 type Binding = Parameters<KnetPorts["openSocket"]>[0];

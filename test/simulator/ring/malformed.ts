@@ -1,5 +1,5 @@
 /** Packets that a ring without a key may get: its own with small changes, and noise behind a header. */
-import { HEADER_SIZE, PacketType, putU32 } from "../../../internal/wire/mod.ts";
+import { HEADER_SIZE, PacketType, putU32 } from "../../../internal/ring/wire/mod.ts";
 import type { SeededRandom } from "../random.ts";
 
 const ODD_WORDS = [0, 1, 2, 3, 77, 384, 16_384, 0x7fffffff, 0x80000000, 0xffffffff];

@@ -1,11 +1,11 @@
-import type { Member } from "../../../internal/member/mod.ts";
-import type { RingStack } from "../../../internal/totem/mod.ts";
+import type { Member } from "../../../internal/ring/member/mod.ts";
+import type { RingStack } from "../../../internal/ring/totem/mod.ts";
 import {
   getU32,
   newServiceMessage,
   putU32,
   SERVICE_HEADER_SIZE,
-} from "../../../internal/wire/mod.ts";
+} from "../../../internal/ring/wire/mod.ts";
 import { type ProcessOptions, RingProcess } from "./process.ts";
 
 /** A service id that the simulator's own messages use. */

@@ -1,5 +1,5 @@
-import { Member, type MemberPorts, type Transport } from "../../../internal/member/mod.ts";
-import type { PlainService } from "../../../internal/totem/mod.ts";
+import { Member, type MemberPorts, type Transport } from "../../../internal/ring/member/mod.ts";
+import type { PlainService } from "../../../internal/ring/totem/mod.ts";
 import { configOf, readText } from "./conf.ts";
 
 const LOOPBACK_MS = 0.01;

@@ -1,6 +1,6 @@
 /** How votes come to differ from those of the common file, until a reload takes them back. */
-import { copySection, readConf, setKey } from "../../../internal/corosync-conf/mod.ts";
-import type { Member } from "../../../internal/member/mod.ts";
+import { copySection, readConf, setKey } from "../../../internal/foundations/corosync-conf/mod.ts";
+import type { Member } from "../../../internal/ring/member/mod.ts";
 import type { SeededRandom } from "../random.ts";
 import { confText, type Plan } from "./conf.ts";
 

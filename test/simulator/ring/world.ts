@@ -1,4 +1,4 @@
-import type { TotemSettings } from "../../../internal/totem/mod.ts";
+import type { TotemSettings } from "../../../internal/ring/totem/mod.ts";
 import { EventQueue } from "../event-queue.ts";
 import { SeededRandom } from "../random.ts";
 import { bareTransport } from "./bare-transport.ts";

@@ -1,7 +1,8 @@
 /** The cluster that `muster init` builds. Its settings are read from that command's own steps, so that the two cannot drift apart. */
-import { defaultTimers } from "../../../internal/corosync-conf/mod.ts";
-import { setupOf, startOf, type Wishes } from "../../../internal/init/mod.ts";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+
+import { setupOf, startOf, type Wishes } from "../../../internal/administration/init/mod.ts";
+import { defaultTimers } from "../../../internal/foundations/corosync-conf/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { SeededRandom } from "../random.ts";
 import type { Script } from "../script.ts";

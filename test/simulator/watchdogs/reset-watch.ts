@@ -1,9 +1,9 @@
-import { localTime } from "../../../internal/base/mod.ts";
-import { historiesOf, lastOperation, statesOf } from "../../../internal/cib/mod.ts";
-import { showsRunning } from "../../../internal/controller/mod.ts";
-import { hasLease, resetCause } from "../../../internal/forecast/mod.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { showsRunning } from "../../../internal/engine/controller/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { localTime } from "../../../internal/foundations/base/mod.ts";
+import { historiesOf, lastOperation, statesOf } from "../../../internal/foundations/cib/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
+import { hasLease, resetCause } from "../../../internal/reports/forecast/mod.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";
 import { FORGETTING_MS } from "../parameter-watch.ts";

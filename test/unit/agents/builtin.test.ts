@@ -17,7 +17,7 @@ import {
   agentEnvironment,
   parseAgentMetadata,
   type RunOutcome,
-} from "../../../internal/executor/mod.ts";
+} from "../../../internal/engine/executor/mod.ts";
 import { createAgentHost } from "../../../internal/host/agents/agent-runner.ts";
 import { findAgent, listAgents, listProviders } from "../../../internal/host/agents/agents.ts";
 

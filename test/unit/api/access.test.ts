@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { pcsdApp, pcsdRoutes } from "../../../internal/api/mod.ts";
-import { Sessions } from "../../../internal/api/requests/sessions.ts";
 import { isLocked } from "../../../internal/command-support/pcsd/closed-accounts.ts";
+import { pcsdApp, pcsdRoutes } from "../../../internal/frontends/api/mod.ts";
+import { Sessions } from "../../../internal/frontends/api/requests/sessions.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 function site() {

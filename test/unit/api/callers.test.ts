@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from "bun:test";
-import { pcsdApp, pcsdRoutes } from "../../../internal/api/mod.ts";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { pcsdApp, pcsdRoutes } from "../../../internal/frontends/api/mod.ts";
 import { bodyOf } from "../../harness/pcsd-requests.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 

@@ -11,8 +11,8 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { pcsdApp } from "../../../internal/api/mod.ts";
 import { makeWorld } from "../../../internal/command-support/pcsd/world.ts";
+import { pcsdApp } from "../../../internal/frontends/api/mod.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 const TEXT = `totem {\n  key: ${"k".repeat(128)}\n  token: 5000\n}\n`;

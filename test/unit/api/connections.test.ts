@@ -3,8 +3,6 @@ import { afterEach, describe, expect, spyOn, test } from "bun:test";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, Server, type Socket } from "node:net";
 import { connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
-import { pcsdApp } from "../../../internal/api/mod.ts";
-import { Limits } from "../../../internal/base/mod.ts";
 import { Connection } from "../../../internal/command-support/pcsd/connections.ts";
 import { HttpServer } from "../../../internal/command-support/pcsd/http-server.ts";
 import {
@@ -12,6 +10,8 @@ import {
   listenOnNetwork,
 } from "../../../internal/command-support/pcsd/listeners.ts";
 import { readSettings } from "../../../internal/command-support/pcsd/settings.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { pcsdApp } from "../../../internal/frontends/api/mod.ts";
 import { makeCertificate } from "../../../internal/host/pcsd/certificate.ts";
 import { callPcsd } from "../../../internal/host/pcsd/pcsd-client.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { once } from "node:events";
-import { Feed } from "../../../internal/api/requests/feed.ts";
-import { judge } from "../../../internal/status/mod.ts";
+import { Feed } from "../../../internal/frontends/api/requests/feed.ts";
+import { judge } from "../../../internal/reports/status/mod.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 

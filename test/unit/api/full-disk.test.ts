@@ -1,7 +1,7 @@
 /** A node whose disk takes nothing says so: pcs shows the text of a refusal, not that of a server's error. */
 import { expect, test } from "bun:test";
-import { pcsdApp } from "../../../internal/api/mod.ts";
-import { DiskError } from "../../../internal/ports/mod.ts";
+import { DiskError } from "../../../internal/foundations/ports/mod.ts";
+import { pcsdApp } from "../../../internal/frontends/api/mod.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 test.each([

@@ -1,14 +1,14 @@
 /** The page's views of the configuration and its forms, on a CIB in memory. */
 import { beforeEach, describe, expect, test } from "bun:test";
-import { pcsdApp } from "../../../internal/api/mod.ts";
 import {
   describeAgent,
   describeConfiguration,
   describeProperties,
-} from "../../../internal/config-file/mod.ts";
-import { type Facts, judge } from "../../../internal/status/mod.ts";
-import { Dependencies } from "../../../internal/web/dependencies.ts";
-import { FORMS } from "../../../internal/web/mod.ts";
+} from "../../../internal/administration/config-file/mod.ts";
+import { pcsdApp } from "../../../internal/frontends/api/mod.ts";
+import { Dependencies } from "../../../internal/frontends/web/dependencies.ts";
+import { FORMS } from "../../../internal/frontends/web/mod.ts";
+import { type Facts, judge } from "../../../internal/reports/status/mod.ts";
 import { MemoryCluster } from "../../harness/config-file.ts";
 import { madeUpFacts, resource } from "../../harness/overview.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";

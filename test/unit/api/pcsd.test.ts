@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from "bun:test";
-import { PEER_HEADER, pcsdApp } from "../../../internal/api/mod.ts";
+import { PEER_HEADER, pcsdApp } from "../../../internal/frontends/api/mod.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 let { world, disk, logged, ran } = madeUpMachine();

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { sbdCommands } from "../../../internal/api/remote/sbd.ts";
-import type { CallerWorld } from "../../../internal/api/route.ts";
+import { sbdCommands } from "../../../internal/frontends/api/remote/sbd.ts";
+import type { CallerWorld } from "../../../internal/frontends/api/route.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 const FILE = "/etc/default/sbd";

@@ -2,9 +2,9 @@
 import { beforeEach, describe, expect, test } from "bun:test";
 import { EventEmitter, on } from "node:events";
 import { Validator } from "@seriousme/openapi-schema-validator";
-import { metricsApp, pcsdApp, siteRoutes } from "../../../internal/api/mod.ts";
-import { Limits } from "../../../internal/base/mod.ts";
-import { type Facts, judge, type Outcome } from "../../../internal/status/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { metricsApp, pcsdApp, siteRoutes } from "../../../internal/frontends/api/mod.ts";
+import { type Facts, judge, type Outcome } from "../../../internal/reports/status/mod.ts";
 import { madeUpFacts, resource } from "../../harness/overview.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 

@@ -5,8 +5,8 @@ import {
   Attributes,
   type AttributesEffect,
   type AttributesEvent,
-} from "../../../internal/attributes/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/attributes/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 
 const IDS: Record<string, string> = { n1: "1", n2: "2", n3: "3", renamed: "2" };
 

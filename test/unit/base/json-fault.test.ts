@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { jsonFault } from "../../../internal/base/mod.ts";
+import { jsonFault } from "../../../internal/foundations/base/mod.ts";
 
 test.each([
   ["", "a value at line 1, column 1"],

@@ -1,6 +1,6 @@
 /** Patterns of constraints and tools: what they mean, and that none can hold the cluster up. */
 import { expect, test } from "bun:test";
-import { PosixPattern } from "../../../internal/base/mod.ts";
+import { PosixPattern } from "../../../internal/foundations/base/mod.ts";
 
 function match(source: string, text: string): (string | undefined)[] | null {
   const pattern = PosixPattern.compile(source);

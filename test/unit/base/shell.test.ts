@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { shell } from "../../../internal/base/mod.ts";
+import { shell } from "../../../internal/foundations/base/mod.ts";
 
 const wordsOf = (command: string) =>
   Bun.spawnSync(["sh", "-c", `printf '%s\\0' ${command}`])

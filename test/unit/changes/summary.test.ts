@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { changeSummary } from "../../../internal/changes/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { changeSummary } from "../../../internal/foundations/changes/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 type Parts = {
   inner?: string;

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { takeBack, undoableChanges } from "../../../internal/changes/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { takeBack, undoableChanges } from "../../../internal/foundations/changes/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 function cib({
   resources = "",

@@ -1,6 +1,6 @@
 /** A printed command says what it would cost, and is left out if that could be data. */
 import { expect, test } from "bun:test";
-import type { ClusterCopy } from "../../../internal/forecast/mod.ts";
+import type { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import { checked, explained } from "../../harness/advice.ts";
 import { meta, service } from "../../harness/paper-cluster.ts";
 import { addConstraint, guard, replicated } from "../../harness/replicated.ts";

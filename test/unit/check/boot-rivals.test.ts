@@ -1,6 +1,6 @@
 /** What a node sets up by itself at boot. */
 import { expect, test } from "bun:test";
-import { bootRivals, clusterOf } from "../../../internal/check/mod.ts";
+import { bootRivals, clusterOf } from "../../../internal/reports/check/mod.ts";
 import { inputOf, typed } from "./cases.ts";
 
 const resources = [

@@ -1,6 +1,6 @@
 /** The users that RabbitMQ would lose. */
 import { expect, test } from "bun:test";
-import { BROKER_CHECKS, clusterOf, runChecks } from "../../../internal/check/mod.ts";
+import { BROKER_CHECKS, clusterOf, runChecks } from "../../../internal/reports/check/mod.ts";
 import { inputOf, typed } from "./cases.ts";
 
 const resources = typed("broker", "rabbitmq-cluster", "").replace('"test"', '"heartbeat"');

@@ -1,15 +1,16 @@
 /** A cluster on paper without findings, and for each check one change that gives it that finding. */
+
+import { parseConf, readConfUnresolved } from "../../../internal/foundations/corosync-conf/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import {
   checkCluster,
   checkFailures,
   clusterOf,
   type Survey,
   withSurvey,
-} from "../../../internal/check/mod.ts";
-import { parseConf, readConfUnresolved } from "../../../internal/corosync-conf/mod.ts";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/check/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import {
   meta,
   pairs,

@@ -1,9 +1,9 @@
 /** One finding for each cause, and acknowledgements that cover only their cause. */
 import { expect, test } from "bun:test";
-import { checkFailures, clusterOf } from "../../../internal/check/mod.ts";
-import { type ClusterCopy, setNodePair, setPair } from "../../../internal/forecast/mod.ts";
-import { acknowledgedIn, judge, setAcknowledgement } from "../../../internal/status/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
+import { checkFailures, clusterOf } from "../../../internal/reports/check/mod.ts";
+import { type ClusterCopy, setNodePair, setPair } from "../../../internal/reports/forecast/mod.ts";
+import { acknowledgedIn, judge, setAcknowledgement } from "../../../internal/reports/status/mod.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { meta, type Paper, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { ban, xml } from "./cases.ts";

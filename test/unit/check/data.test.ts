@@ -2,17 +2,17 @@
 import { expect, test } from "bun:test";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
+import { objections, snapshotOf } from "../../../internal/administration/work/mod.ts";
+import { filledFiles, seenProcess } from "../../../internal/command-support/check/data.ts";
+import { parseUnit } from "../../../internal/command-support/check/units.ts";
 import {
   clusterOf,
   dataWatchesOf,
   localFolders,
   parseMounts,
   stateFoldersIn,
-} from "../../../internal/check/mod.ts";
-import { filledFiles, seenProcess } from "../../../internal/command-support/check/data.ts";
-import { parseUnit } from "../../../internal/command-support/check/units.ts";
-import { judge, setAcknowledgement } from "../../../internal/status/mod.ts";
-import { objections, snapshotOf } from "../../../internal/work/mod.ts";
+} from "../../../internal/reports/check/mod.ts";
+import { judge, setAcknowledgement } from "../../../internal/reports/status/mod.ts";
 import { meta, service, TIME } from "../../harness/paper-cluster.ts";
 import { scratch } from "../../harness/scratch.ts";
 import { ban, type Case, inputOf, inspected, typed } from "./cases.ts";

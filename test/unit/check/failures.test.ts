@@ -1,15 +1,15 @@
 /** The outcome and outage of single failures, what a node is asked to look at, and what a change creates. */
 import { expect, test } from "bun:test";
+import { whatIf } from "../../../internal/administration/pcs/mod.ts";
 import {
   checkFailures,
   clusterOf,
   newFindings,
   planFor,
   startedCluster,
-} from "../../../internal/check/mod.ts";
-import { ClusterCopy, suppose, timersOf } from "../../../internal/forecast/mod.ts";
-import { whatIf } from "../../../internal/pcs/mod.ts";
-import { judge } from "../../../internal/status/mod.ts";
+} from "../../../internal/reports/check/mod.ts";
+import { ClusterCopy, suppose, timersOf } from "../../../internal/reports/forecast/mod.ts";
+import { judge } from "../../../internal/reports/status/mod.ts";
 import { meta, promotableService, service, TIME } from "../../harness/paper-cluster.ts";
 import { ban, type Case, inputOf, inspected } from "./cases.ts";
 

@@ -2,9 +2,9 @@
 import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { checkCluster, checkFailures, clusterOf } from "../../../internal/check/mod.ts";
 import { fileSource } from "../../../internal/command-support/check/source.ts";
-import { judge } from "../../../internal/status/mod.ts";
+import { checkCluster, checkFailures, clusterOf } from "../../../internal/reports/check/mod.ts";
+import { judge } from "../../../internal/reports/status/mod.ts";
 import { EMPTY_CIB } from "../../harness/config-file.ts";
 import { inputOf } from "./cases.ts";
 

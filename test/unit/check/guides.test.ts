@@ -7,8 +7,8 @@ import {
   checkFailures,
   clusterOf,
   startedCluster,
-} from "../../../internal/check/mod.ts";
-import { judge } from "../../../internal/status/mod.ts";
+} from "../../../internal/reports/check/mod.ts";
+import { judge } from "../../../internal/reports/status/mod.ts";
 import { EMPTY_CIB, MemoryCluster } from "../../harness/config-file.ts";
 import { TIME } from "../../harness/paper-cluster.ts";
 

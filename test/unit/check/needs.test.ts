@@ -1,7 +1,7 @@
 /** Differences between nodes that are intended raise no alarm. */
 import { expect, test } from "bun:test";
-import { bootRivals, checkCluster, clusterOf } from "../../../internal/check/mod.ts";
-import { needsOf } from "../../../internal/check/needs.ts";
+import { bootRivals, checkCluster, clusterOf } from "../../../internal/reports/check/mod.ts";
+import { needsOf } from "../../../internal/reports/check/needs.ts";
 import { inputOf, typed } from "./cases.ts";
 
 const primitivesIn = (resources: string) => clusterOf(inputOf({ resources })).primitives;

@@ -2,14 +2,14 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { ok } from "../../../internal/base/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
 import {
   checkCluster,
   checkFailures,
   clusterOf,
   startedCluster,
-} from "../../../internal/check/mod.ts";
-import { judge } from "../../../internal/status/mod.ts";
+} from "../../../internal/reports/check/mod.ts";
+import { judge } from "../../../internal/reports/status/mod.ts";
 import { EMPTY_CIB, MemoryCluster } from "../../harness/config-file.ts";
 import { TIME } from "../../harness/paper-cluster.ts";
 

@@ -10,7 +10,7 @@ import {
   savedFindings,
   storeCheck,
 } from "../../../internal/command-support/cluster/mod.ts";
-import { type Facts, type Finding, finding, judge } from "../../../internal/status/mod.ts";
+import { type Facts, type Finding, finding, judge } from "../../../internal/reports/status/mod.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 
 const root = mkdtempSync(join(tmpdir(), "muster-saved-"));

@@ -1,7 +1,7 @@
 /** From what systemd says of its units to the findings about second copies. */
 import { expect, test } from "bun:test";
-import { clusterOf, planFor } from "../../../internal/check/mod.ts";
 import { parseUnit, unitStates } from "../../../internal/command-support/check/units.ts";
+import { clusterOf, planFor } from "../../../internal/reports/check/mod.ts";
 import { inputOf, inspected, typed } from "./cases.ts";
 
 const unit = (id: string) => `<primitive id="${id}" class="systemd" type="${id}"/>`;

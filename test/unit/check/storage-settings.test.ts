@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { clusterOf, runChecks, STORAGE_CHECKS } from "../../../internal/check/mod.ts";
+import { clusterOf, runChecks, STORAGE_CHECKS } from "../../../internal/reports/check/mod.ts";
 import { inputOf, typed } from "./cases.ts";
 
 const resources =

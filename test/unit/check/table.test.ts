@@ -5,8 +5,8 @@ import {
   CHECKS,
   STORAGE_CHECKS,
   TAKE_OVER_CHECKS,
-} from "../../../internal/check/mod.ts";
-import { FINDINGS, judge } from "../../../internal/status/mod.ts";
+} from "../../../internal/reports/check/mod.ts";
+import { FINDINGS, judge } from "../../../internal/reports/status/mod.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { meta, pairs, promotableService, service } from "../../harness/paper-cluster.ts";
 import {

@@ -1,12 +1,12 @@
 import { expect, test } from "bun:test";
+import { cibRules } from "../../../internal/engine/node/group/cib-rules.ts";
 import {
   applyCibRequest,
   authorizeChange,
   diffCib,
   readableCib,
-} from "../../../internal/cib/mod.ts";
-import { cibRules } from "../../../internal/node/group/cib-rules.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { GUARDED_CIB } from "../../harness/guarded-cib.ts";
 
 function xml(text: string): Element {

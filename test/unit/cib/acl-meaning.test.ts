@@ -1,7 +1,7 @@
 import { describe, expect, test } from "bun:test";
-import { aclEnabled, applyCibRequest, readableCib } from "../../../internal/cib/mod.ts";
-import { cibRules, firstEdition } from "../../../internal/node/group/cib-rules.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { cibRules, firstEdition } from "../../../internal/engine/node/group/cib-rules.ts";
+import { aclEnabled, applyCibRequest, readableCib } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { GUARDED_CIB, SECRET } from "../../harness/guarded-cib.ts";
 
 function xml(text: string): Element {

@@ -4,8 +4,8 @@ import {
   authorizeChange,
   type CibRequest,
   readableCib,
-} from "../../../internal/cib/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { GUARDED_CIB, SECRET } from "../../harness/guarded-cib.ts";
 
 function xml(text: string): Element {

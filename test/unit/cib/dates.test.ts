@@ -14,7 +14,7 @@ import {
   parseInterval,
   subtractDuration,
   toEpoch,
-} from "../../../internal/cib/dates/mod.ts";
+} from "../../../internal/foundations/cib/dates/mod.ts";
 
 const context = { now: 1_714_990_000, localOffset: -18_000 };
 const read = (text: string) => {

@@ -1,8 +1,13 @@
 import { describe, expect, test } from "bun:test";
 import fc from "fast-check";
-import { applyCibRequest, diffCib, patchCib, sameElement } from "../../../internal/cib/mod.ts";
-import { firstEdition } from "../../../internal/node/group/cib-rules.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { firstEdition } from "../../../internal/engine/node/group/cib-rules.ts";
+import {
+  applyCibRequest,
+  diffCib,
+  patchCib,
+  sameElement,
+} from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibPair } from "./random-cib.ts";
 
 function xml(text: string): Element {

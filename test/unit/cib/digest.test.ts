@@ -1,7 +1,7 @@
 /** Digests of a CIB, against those that `cibadmin -5` and `-6` of Pacemaker 3.0.0 give for it. */
 import { expect, test } from "bun:test";
-import { cibDigest, diskDigest } from "../../../internal/cib/mod.ts";
-import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { cibDigest, diskDigest } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 const DESCRIBED =
   '<cib epoch="1" num_updates="0" admin_epoch="0"><configuration><nodes><node id="1" uname="n1" ' +

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { likelyMistakes } from "../../../internal/cib/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { likelyMistakes } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 test.each([
   [10_000, []],

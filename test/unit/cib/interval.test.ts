@@ -1,6 +1,6 @@
 /** Times and intervals as the original reads them. */
 import { describe, expect, test } from "bun:test";
-import { parseIntervalMs, parseTimeMs } from "../../../internal/cib/mod.ts";
+import { parseIntervalMs, parseTimeMs } from "../../../internal/foundations/cib/mod.ts";
 
 const TIMES: [string, number | null][] = [
   ["10", 10_000],

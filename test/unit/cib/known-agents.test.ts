@@ -4,7 +4,7 @@ import {
   isStorageType,
   knownAgent,
   knownFamily,
-} from "../../../internal/cib/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
 
 test("a database is known by its units too, and its helpers are not taken for it", () => {
   const own = ["postgresql-17.service", "postgresql@17-main", "mariadb@a:b", "valkey-server"];

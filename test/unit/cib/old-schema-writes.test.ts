@@ -3,13 +3,17 @@ import { expect, test } from "bun:test";
 import { readFileSync, writeFileSync } from "node:fs";
 import { main as resource } from "../../../cmd/crm/crm_resource.ts";
 import { main as pcs } from "../../../cmd/pcs/main.ts";
-import { applyCibRequest, type CibRequest, stopsOrphans } from "../../../internal/cib/mod.ts";
 import { capturing } from "../../../internal/command-support/program/io.ts";
-import { bootstrapChanges, propertyChange } from "../../../internal/controller/bootstrap.ts";
-import type { DcOptions } from "../../../internal/controller/dc-types.ts";
-import { cibRules } from "../../../internal/node/group/cib-rules.ts";
-import { startStateChanges } from "../../../internal/node/start-state.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { bootstrapChanges, propertyChange } from "../../../internal/engine/controller/bootstrap.ts";
+import type { DcOptions } from "../../../internal/engine/controller/dc-types.ts";
+import { cibRules } from "../../../internal/engine/node/group/cib-rules.ts";
+import { startStateChanges } from "../../../internal/engine/node/start-state.ts";
+import {
+  applyCibRequest,
+  type CibRequest,
+  stopsOrphans,
+} from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { scratch } from "../../harness/scratch.ts";
 
 const path = scratch();

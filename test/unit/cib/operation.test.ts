@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { applyCibRequest, type CibRequest } from "../../../internal/cib/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { applyCibRequest, type CibRequest } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 function xml(text: string): Element {
   const parsed = parseXml(text);

@@ -6,8 +6,8 @@ import {
   ClusterProperties,
   findClusterOption,
   propertiesOf,
-} from "../../../internal/cib/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const read = (path: string): string =>
   readFileSync(join(import.meta.dir, "../../..", path), "utf8");

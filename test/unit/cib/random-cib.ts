@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { Comment, Element } from "../../../internal/xml/mod.ts";
+import { Comment, Element } from "../../../internal/foundations/xml/mod.ts";
 
 /** Random CIB-like documents: unique ids per document, so that elements can move between versions. */
 export function cibPair(): fc.Arbitrary<[Element, Element]> {

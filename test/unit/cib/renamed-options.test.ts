@@ -1,8 +1,8 @@
 /** The properties that Pacemaker 3.0.2 renamed, and CIBs of its feature set. */
 import { expect, test } from "bun:test";
-import { ClusterProperties } from "../../../internal/cib/mod.ts";
-import { bootstrapChanges } from "../../../internal/controller/bootstrap.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { bootstrapChanges } from "../../../internal/engine/controller/bootstrap.ts";
+import { ClusterProperties } from "../../../internal/foundations/cib/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 
 const properties = (written: Record<string, string>) =>
   new ClusterProperties(new Map(Object.entries(written)));

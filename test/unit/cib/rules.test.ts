@@ -6,8 +6,8 @@ import {
   fromEpoch,
   type RuleInput,
   unpackNvpairs,
-} from "../../../internal/cib/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 function element(text: string): Element {
   const parsed = parseXml(text);

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "bun:test";
+import { firstEdition } from "../../../internal/engine/node/group/cib-rules.ts";
 import {
   applyCibRequest,
   fittingSchema,
   SchemaValidator,
   validateCib,
-} from "../../../internal/cib/mod.ts";
-import { firstEdition } from "../../../internal/node/group/cib-rules.ts";
-import { Element, parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/foundations/cib/mod.ts";
+import { Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 function cib(parts: { resources?: string; constraints?: string; rest?: string; schema?: string }) {
   const text =

@@ -1,6 +1,6 @@
 /** The one definition of a service. */
 import { expect, test } from "bun:test";
-import { type Service, serviceNamed, servicesOf } from "../../../internal/cib/mod.ts";
+import { type Service, serviceNamed, servicesOf } from "../../../internal/foundations/cib/mod.ts";
 import { runningCluster, serviceFile, shippedFile } from "../../harness/examples.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { evaluateRule, fromEpoch, unpackNvpairs } from "../../../internal/cib/mod.ts";
-import { unpackConstraints, unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import { unpackConstraints, unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { evaluateRule, fromEpoch, unpackNvpairs } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const input = { now: fromEpoch(0), nodeAttribute: () => null };
 

@@ -1,17 +1,17 @@
 import { expect, test } from "bun:test";
-import { fromEpoch } from "../../../internal/cib/mod.ts";
-import { clusterProperty } from "../../../internal/controller/mod.ts";
+import { clusterProperty } from "../../../internal/engine/controller/mod.ts";
 import {
   actionTimeoutMs,
   agentInput,
   delays,
   hostCheck,
-} from "../../../internal/fencer/device-parameters.ts";
-import { readConfiguration } from "../../../internal/fencer/mod.ts";
-import { readAlerts } from "../../../internal/node/alerts/config.ts";
-import { configuredParameters } from "../../../internal/node/remote/takeover.ts";
-import { unpackConstraints, unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/fencer/device-parameters.ts";
+import { readConfiguration } from "../../../internal/engine/fencer/mod.ts";
+import { readAlerts } from "../../../internal/engine/node/alerts/config.ts";
+import { configuredParameters } from "../../../internal/engine/node/remote/takeover.ts";
+import { unpackConstraints, unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { fromEpoch } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 function cibOf(configuration: string): Element {
   const parsed = parseXml(`<cib><configuration>${configuration}</configuration><status/></cib>`);

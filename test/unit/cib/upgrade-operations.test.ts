@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { upgradeCib } from "../../../internal/cib/mod.ts";
-import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { upgradeCib } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 /** A resource with its `own` sets, whose start has `sets`. */
 function upgraded(sets: string, own = ""): string {

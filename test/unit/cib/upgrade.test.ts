@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { type UpgradeRemark, upgradeCib } from "../../../internal/cib/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { type UpgradeRemark, upgradeCib } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 function cib(schema: string, inside: string): Element {
   const parsed = parseXml(

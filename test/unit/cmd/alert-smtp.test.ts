@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generate } from "selfsigned";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
-import { mailServer } from "../../../internal/node/mod.ts";
+import { mailServer } from "../../../internal/engine/node/mod.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
 
 const PASSWORD = "ein p@ss:wört#";

@@ -1,11 +1,11 @@
 /** The messages of the built-in alert, and how they are delivered. */
 
 import { expect, test } from "bun:test";
-import { mailOf, type Report, reasonsOf } from "../../../internal/alert/mod.ts";
 import { deliver, recipientText } from "../../../internal/command-support/alert/deliver.ts";
-import { say } from "../../../internal/messages/mod.ts";
-import { finding } from "../../../internal/status/mod.ts";
-import { withSentences } from "../../../internal/timeline/mod.ts";
+import { say } from "../../../internal/foundations/messages/mod.ts";
+import { mailOf, type Report, reasonsOf } from "../../../internal/reports/alert/mod.ts";
+import { finding } from "../../../internal/reports/status/mod.ts";
+import { withSentences } from "../../../internal/reports/timeline/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { toolShell } from "../../harness/tool-shell.ts";
 import { lostFields } from "../../upgrade/json-fields.ts";

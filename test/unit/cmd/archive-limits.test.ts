@@ -2,8 +2,8 @@ import { expect, test } from "bun:test";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
 import { archive } from "../../../internal/command-support/pcs/archive.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 
 test.skipIf(Bun.which("bzip2") === null)(
   "archiveBytes bounds what is unpacked (needs bzip2)",

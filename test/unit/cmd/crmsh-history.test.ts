@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { CrmshHistory } from "../../../cmd/engine/crmsh-history.ts";
 import { writeInput } from "../../../internal/host/engine/mod.ts";
 import { decompressed } from "../../../internal/host/files/mod.ts";
-import { eventOfLine } from "../../../internal/timeline/old-logs.ts";
+import { eventOfLine } from "../../../internal/reports/timeline/old-logs.ts";
 
 function journalOf(copy: string | null, hasActions: boolean, ...messages: string[]) {
   const [journal, logged]: [string[], string[]] = [[], []];

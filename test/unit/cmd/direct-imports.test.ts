@@ -8,7 +8,7 @@ const rewritten = (text: string) =>
 
 test("a value comes from the file that defines it, and a type is left out", () => {
   expect(rewritten('import { type Result, VERSION as v } from "../internal/base/mod.ts";')).toBe(
-    'import { VERSION as v } from "/internal/base/version.ts";',
+    'import { VERSION as v } from "/internal/foundations/base/version.ts";',
   );
 });
 

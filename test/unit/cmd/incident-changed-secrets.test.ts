@@ -6,7 +6,7 @@ import {
   partSchema,
 } from "../../../internal/command-support/incident/file.ts";
 import { packPart } from "../../../internal/command-support/incident/pack.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, timeline } from "../timeline/records.ts";
 

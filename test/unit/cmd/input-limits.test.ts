@@ -1,10 +1,10 @@
 /** Limits that are too large to fill in a test: each is lowered for it. */
 import { afterEach, expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
-import { Limits } from "../../../internal/base/mod.ts";
 import { makeWorld } from "../../../internal/command-support/pcsd/world.ts";
 import { readUserFile } from "../../../internal/command-support/program/user-file.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const shipped = { ...Limits };
 afterEach(() => void Object.assign(Limits, shipped));

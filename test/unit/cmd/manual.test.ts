@@ -73,7 +73,7 @@ test("each known limit has its own number, a setup, a trigger, an effect and a w
 });
 
 test("every known limit that the code or a page names exists", () => {
-  const sources = [...new Bun.Glob("internal/check/**/*.ts").scanSync(root)].map(read);
+  const sources = [...new Bun.Glob("internal/reports/check/**/*.ts").scanSync(root)].map(read);
   const named = [...sources, ...Object.values(PAGES)].join().matchAll(/(?:\bL|limit: )(\d+)\b/g);
   const topics = [...new Set([...named].map(([, number]) => `l${number}`))];
   expect(topics).toContain("l47");

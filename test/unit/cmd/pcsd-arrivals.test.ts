@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
 import { Arrivals } from "../../../internal/command-support/pcsd/arrivals.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 
 /** The addresses in the order in which they are let in, and how many connections were closed. */
 async function arrive(addresses: string[]) {

@@ -1,11 +1,11 @@
 import { expect, test } from "bun:test";
 import { visiblePart, withinLimit } from "../../../cmd/query/timeline.ts";
-import { Limits } from "../../../internal/base/mod.ts";
-import type { Timeline } from "../../../internal/status/mod.ts";
-import { eventsOf } from "../../../internal/timeline/events.ts";
-import type { Facts } from "../../../internal/timeline/facts.ts";
-import { eventOfLine } from "../../../internal/timeline/old-logs.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
+import type { Timeline } from "../../../internal/reports/status/mod.ts";
+import { eventsOf } from "../../../internal/reports/timeline/events.ts";
+import type { Facts } from "../../../internal/reports/timeline/facts.ts";
+import { eventOfLine } from "../../../internal/reports/timeline/old-logs.ts";
 
 const MOST = Limits.pcsdTimelineEvents;
 

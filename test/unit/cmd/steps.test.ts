@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { commands, ownNames } from "../../../cmd/commands.ts";
-import { DAILY_COMMANDS } from "../../../internal/daily/mod.ts";
+import { DAILY_COMMANDS } from "../../../internal/administration/daily/mod.ts";
 
 test("each of muster's own commands declares the steps for which it asks the gate", () => {
   expect(ownNames().filter((name) => commands[name]!.steps === undefined)).toEqual([]);

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { propertyChange } from "../../../internal/controller/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { propertyChange } from "../../../internal/engine/controller/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 test("a property that the cluster writes keeps the id that it has", () => {
   const cib = parseXml(`<cib><configuration><crm_config>

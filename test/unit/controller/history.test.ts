@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { historyEntries, type OperationRecord } from "../../../internal/controller/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { historyEntries, type OperationRecord } from "../../../internal/engine/controller/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 
 const DUMMY = {
   reloads: true,

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { overwrittenMembers, restoredStates } from "../../../internal/controller/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import { overwrittenMembers, restoredStates } from "../../../internal/engine/controller/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 function cib(digest: string, callId = 5, attribute = "#digests-all"): Element {
   const parsed =

@@ -3,8 +3,8 @@ import {
   type DcEffect,
   type DcEvent,
   DesignatedController,
-} from "../../../internal/controller/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/controller/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 function xml(text: string): Element {
   const parsed = parseXml(text);

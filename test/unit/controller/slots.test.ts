@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { readAction } from "../../../internal/controller/mod.ts";
-import { Slots } from "../../../internal/controller/slots.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { readAction } from "../../../internal/engine/controller/mod.ts";
+import { Slots } from "../../../internal/engine/controller/slots.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 
 function start() {
   return readAction(new Element("rsc_op", { operation: "start", on_node: "node1" }));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "bun:test";
-import { electDc, readGraph, Transition } from "../../../internal/controller/mod.ts";
-import { Slots } from "../../../internal/controller/slots.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { electDc, readGraph, Transition } from "../../../internal/engine/controller/mod.ts";
+import { Slots } from "../../../internal/engine/controller/slots.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 /** `3<1,2` is an action 3 that waits for 1 and 2; `!` before it gives its synapse priority 10. */
 function transition(words: string, attributes = ""): Transition {

@@ -1,7 +1,7 @@
 /** Step 3 of "Why transitions may overlap": what is left out of a graph while one set is busy. */
 import { expect, test } from "bun:test";
-import type { Graph, Synapse, TiedSet } from "../../../internal/controller/graph.ts";
-import { busyWith, withheldFrom } from "../../../internal/controller/withhold.ts";
+import type { Graph, Synapse, TiedSet } from "../../../internal/engine/controller/graph.ts";
+import { busyWith, withheldFrom } from "../../../internal/engine/controller/withhold.ts";
 
 /** Each action is written as `RESOURCE OPERATION`, with the places of the actions that it waits for. */
 function withheldWhileBusy(busy: string, ...actions: [string, ...number[]][]): string[] {

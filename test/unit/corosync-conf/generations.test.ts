@@ -5,11 +5,11 @@ import {
   confWarnings,
   findLocalNode,
   parseConf,
-} from "../../../internal/corosync-conf/mod.ts";
-import { interpret, type RingConfig } from "../../../internal/member/mod.ts";
-import { Lateness } from "../../../internal/ring/lateness.ts";
-import { resolveAll } from "../../../internal/ring/resolve.ts";
-import { tokenAdviceMs } from "../../../internal/ring/token-advice.ts";
+} from "../../../internal/foundations/corosync-conf/mod.ts";
+import { Lateness } from "../../../internal/host/ring-daemon/lateness.ts";
+import { resolveAll } from "../../../internal/host/ring-daemon/resolve.ts";
+import { tokenAdviceMs } from "../../../internal/host/ring-daemon/token-advice.ts";
+import { interpret, type RingConfig } from "../../../internal/ring/member/mod.ts";
 
 const node = (id: number): string =>
   `nodeid: ${id}\nname: n${id}\nring0_addr: 10.0.0.${id}\nring1_addr: 10.0.1.${id}`;

@@ -1,5 +1,9 @@
 import { expect, test } from "bun:test";
-import { keepFixed, lastValue, parseConf } from "../../../internal/corosync-conf/mod.ts";
+import {
+  keepFixed,
+  lastValue,
+  parseConf,
+} from "../../../internal/foundations/corosync-conf/mod.ts";
 
 const ENCRYPTED = "transport: knet\ncrypto_cipher: aes256\ncrypto_hash: sha256";
 

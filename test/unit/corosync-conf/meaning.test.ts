@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { parseConf, readConf } from "../../../internal/corosync-conf/mod.ts";
+import { parseConf, readConf } from "../../../internal/foundations/corosync-conf/mod.ts";
 
 const NODE = "nodelist {\n node {\n ring0_addr: 10.0.0.1\n name: a\n nodeid: 1\n }\n}\n";
 

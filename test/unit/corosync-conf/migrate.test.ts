@@ -8,7 +8,7 @@ import {
   migrateFromFirstRelease,
   parseConf,
   readConfUnresolved,
-} from "../../../internal/corosync-conf/mod.ts";
+} from "../../../internal/foundations/corosync-conf/mod.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
 
 const node = (n: number): string =>

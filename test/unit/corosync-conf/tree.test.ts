@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { parseConf, printConf } from "../../../internal/corosync-conf/mod.ts";
+import { parseConf, printConf } from "../../../internal/foundations/corosync-conf/mod.ts";
 
 const TYPICAL = `totem {
     version: 2

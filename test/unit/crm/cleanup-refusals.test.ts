@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
 import { mkdirSync } from "node:fs";
+import { noMember } from "../../../internal/engine/node/tools/asked.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { listenLocal } from "../../../internal/host/engine/local-server.ts";
-import { noMember } from "../../../internal/node/tools/asked.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
 import { scratch } from "../../harness/scratch.ts";
 import { cibOf, history, nodeState } from "../status/fixture.ts";

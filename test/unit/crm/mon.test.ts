@@ -1,7 +1,7 @@
 import { describe, expect, test } from "bun:test";
 import { newOperations, noticesOf } from "../../../cmd/crm/mon/agent.ts";
 import { SectionChoice } from "../../../cmd/crm/mon/sections.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, history, nodeState } from "../status/fixture.ts";
 
 describe("sections of crm_mon", () => {

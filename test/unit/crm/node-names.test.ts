@@ -2,13 +2,13 @@ import { expect, test } from "bun:test";
 import { findNode } from "../../../cmd/crm/common/node-names.ts";
 import { main as crmAttribute } from "../../../cmd/crm/crm_attribute.ts";
 import { main as crmNode } from "../../../cmd/crm/crm_node.ts";
-import { applyCibRequest } from "../../../internal/cib/mod.ts";
 import type { CibSource } from "../../../internal/command-support/crm/cib-source.ts";
 import { standIn } from "../../../internal/command-support/crm/engine.ts";
 import { capturing } from "../../../internal/command-support/program/io.ts";
-import { NOT_CONNECTED } from "../../../internal/node/tools/asked.ts";
-import { isPlain } from "../../../internal/node/tools/search.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { NOT_CONNECTED } from "../../../internal/engine/node/tools/asked.ts";
+import { isPlain } from "../../../internal/engine/node/tools/search.ts";
+import { applyCibRequest } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const CIB = `<cib><configuration>
 <nodes><node id="1" uname="One"/><node id="old" uname="old" type="remote"/></nodes>

@@ -7,7 +7,7 @@ import { main as attribute } from "../../../cmd/crm/crm_attribute.ts";
 import { main as resource } from "../../../cmd/crm/crm_resource.ts";
 import { main as verify } from "../../../cmd/crm/crm_verify.ts";
 import { capturing } from "../../../internal/command-support/program/io.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-parameters-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "bun:test";
 import { histories } from "../../../cmd/crm/resource/forget.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, history, NOW_MS, nodeState } from "../status/fixture.ts";
 
 const AGENT = "ocf:pacemaker:Dummy";

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { scaleCib } from "../../bench/scale-cib.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
 import { cibOf } from "../status/fixture.ts";

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { main } from "../../../cmd/crm/crm_simulate.ts";
+import { type Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { writeInput } from "../../../internal/host/engine/mod.ts";
-import { type Element, printXml } from "../../../internal/xml/mod.ts";
 import {
   meta,
   pairs,

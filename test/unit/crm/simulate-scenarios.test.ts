@@ -8,10 +8,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Report } from "../../../cmd/crm/simulate/report.ts";
 import { runSimulation, type SimulationRequest } from "../../../cmd/crm/simulate/run.ts";
-import { upgradeCib } from "../../../internal/cib/mod.ts";
 import { ToolOutput } from "../../../internal/command-support/crm/output.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { upgradeCib } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { NO_INJECTIONS } from "../../harness/injections.ts";
 
 const folder = join(import.meta.dir, "..", "..", "scenarios", "simulate");

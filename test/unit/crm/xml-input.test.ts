@@ -2,8 +2,8 @@ import { expect, test } from "bun:test";
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
 import { readXmlFile, xmlText } from "../../../internal/command-support/crm/xml-input.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 
 const MODULE = join(import.meta.dir, "../../../internal/command-support/crm/xml-input.ts");
 const TEXT = '<?xml version="1.0" encoding="ISO-8859-1"?><node uname="köln"/>';

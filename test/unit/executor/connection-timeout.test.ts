@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { judge } from "../../../internal/executor/outcome.ts";
-import type { OperationRequest } from "../../../internal/executor/types.ts";
-import { succeeded } from "../../../internal/node/remote/link.ts";
+import { judge } from "../../../internal/engine/executor/outcome.ts";
+import type { OperationRequest } from "../../../internal/engine/executor/types.ts";
+import { succeeded } from "../../../internal/engine/node/remote/link.ts";
 
 test("a connection that timed out says why, not that it took its whole timeout", () => {
   const agent = { class: "ocf", provider: "pacemaker", type: "remote" };

@@ -6,7 +6,7 @@ import {
   type OperationResult,
   OpStatus,
   type RunOutcome,
-} from "../../../internal/executor/mod.ts";
+} from "../../../internal/engine/executor/mod.ts";
 
 const METADATA = `<?xml version="1.0"?>
 <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">

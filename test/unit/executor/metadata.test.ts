@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { needsMetadata, parseAgentMetadata } from "../../../internal/executor/mod.ts";
+import { needsMetadata, parseAgentMetadata } from "../../../internal/engine/executor/mod.ts";
 
 test("OCF 1.1: reloadable and private parameters", () => {
   const metadata = parseAgentMetadata(`<?xml version="1.0"?>

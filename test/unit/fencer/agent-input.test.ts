@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { agentInput } from "../../../internal/fencer/device-parameters.ts";
+import { agentInput } from "../../../internal/engine/fencer/device-parameters.ts";
 
 const BROKEN = "x\nplug=2";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { fromEpoch } from "../../../internal/cib/mod.ts";
-import { type FenceDevice, readConfiguration } from "../../../internal/fencer/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { type FenceDevice, readConfiguration } from "../../../internal/engine/fencer/mod.ts";
+import { fromEpoch } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 function pairs(id: string, values: Record<string, string>, set = "instance_attributes"): string {
   const inside = Object.entries(values).map(

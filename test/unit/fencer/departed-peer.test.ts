@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { Context } from "../../../internal/fencer/context.ts";
-import { Operation } from "../../../internal/fencer/operation.ts";
-import type { Offer } from "../../../internal/fencer/plan.ts";
-import type { FencerOptions, Fencing } from "../../../internal/fencer/types.ts";
+import { Context } from "../../../internal/engine/fencer/context.ts";
+import { Operation } from "../../../internal/engine/fencer/operation.ts";
+import type { Offer } from "../../../internal/engine/fencer/plan.ts";
+import type { FencerOptions, Fencing } from "../../../internal/engine/fencer/types.ts";
 
 function offer(node: string, device: string): Offer {
   return { node, device, verified: node === "b", timeoutMs: 60_000, required: false } as Offer;

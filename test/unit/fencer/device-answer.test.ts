@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { deviceAnswer } from "../../../internal/node/tools/fencing.ts";
+import { deviceAnswer } from "../../../internal/engine/node/tools/fencing.ts";
 import { Cluster, cib, device, HOSTS, ok } from "./stage.ts";
 
 test.each(["ENOENT", "ENOSECRETS"])("a device whose agent meets %s fails its check", (errno) => {

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { delays } from "../../../internal/fencer/device-parameters.ts";
-import type { FenceAction, FenceAgentInfo } from "../../../internal/fencer/mod.ts";
+import { delays } from "../../../internal/engine/fencer/device-parameters.ts";
+import type { FenceAction, FenceAgentInfo } from "../../../internal/engine/fencer/mod.ts";
 import { Cluster, cib, device, HOSTS, INFO } from "./stage.ts";
 
 function firstRun(

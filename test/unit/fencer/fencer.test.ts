@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { bad, Cluster, cib, device, HOSTS, INFO, ok } from "./stage.ts";
 
 describe("one device", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { STATUS_CANCELLED } from "../../../internal/fencer/mod.ts";
+import { STATUS_CANCELLED } from "../../../internal/engine/fencer/mod.ts";
 import { Cluster, cib, device, HOSTS } from "./stage.ts";
 
 test("who waits hears that the leader has left, though a node that was cut off gave it up before", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { Context } from "../../../internal/fencer/context.ts";
-import { Operation, type Outcome } from "../../../internal/fencer/operation.ts";
-import type { FencerOptions, Fencing } from "../../../internal/fencer/types.ts";
+import { Context } from "../../../internal/engine/fencer/context.ts";
+import { Operation, type Outcome } from "../../../internal/engine/fencer/operation.ts";
+import type { FencerOptions, Fencing } from "../../../internal/engine/fencer/types.ts";
 
 function asking(part: Partial<Fencing> = {}) {
   const context = new Context({ nodeName: "a" } as FencerOptions);

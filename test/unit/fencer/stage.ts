@@ -9,9 +9,9 @@ import {
   Fencer,
   type FencerEffect,
   type FencerEvent,
-} from "../../../internal/fencer/mod.ts";
-import type { Silence, SpawnResult } from "../../../internal/ports/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/engine/fencer/mod.ts";
+import type { Silence, SpawnResult } from "../../../internal/foundations/ports/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 export const INFO: FenceAgentInfo = {
   parameters: ["plug", "ip"],

@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { fromEpoch } from "../../../internal/cib/mod.ts";
-import { readConfiguration } from "../../../internal/fencer/mod.ts";
-import { fencesItself } from "../../../internal/fencer/watchdog.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { readConfiguration } from "../../../internal/engine/fencer/mod.ts";
+import { fencesItself } from "../../../internal/engine/fencer/watchdog.ts";
+import { fromEpoch } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { pairs, service } from "../../simulated/clusters.ts";
 
 test("a remote node feeds no watchdog, so waiting does not fence it", () => {

@@ -1,5 +1,5 @@
 /** Run by networks.test.ts in namespaces of its own. Changes a small network step by step, and prints the reports. */
-import { printReport } from "../../../internal/health/mod.ts";
+import { printReport } from "../../../internal/engine/health/mod.ts";
 import { HealthWatcher } from "../../../internal/host/health/mod.ts";
 
 const { setUp, ip, peer, steps } = JSON.parse(process.argv[2]!);

@@ -4,10 +4,10 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generate } from "selfsigned";
-import { sharedBits } from "../../../internal/base/mod.ts";
-import { CHECK_FOLDER, parseCheckTarget } from "../../../internal/cib/mod.ts";
 import { isOwnRequest } from "../../../internal/command-support/service-output/own-requests.ts";
-import { printReport } from "../../../internal/health/mod.ts";
+import { printReport } from "../../../internal/engine/health/mod.ts";
+import { sharedBits } from "../../../internal/foundations/base/mod.ts";
+import { CHECK_FOLDER, parseCheckTarget } from "../../../internal/foundations/cib/mod.ts";
 import { HealthWatcher } from "../../../internal/host/health/mod.ts";
 import { ownAddresses } from "../../../internal/host/sockets/own-addresses.ts";
 

@@ -1,6 +1,6 @@
 /** How often a failing check is made. */
 import { expect, test } from "bun:test";
-import { Sampler, TICK_MS, type Watch } from "../../../internal/health/mod.ts";
+import { Sampler, TICK_MS, type Watch } from "../../../internal/engine/health/mod.ts";
 
 test.each([
   ["a restart must not rest on an old miss", false, 60],

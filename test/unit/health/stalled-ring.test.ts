@@ -1,13 +1,13 @@
 /** The network that a check depends on can also carry the ring, which then stalls until it uses another link. */
 import { describe, expect, test } from "bun:test";
-import type { HealthCheck } from "../../../internal/cib/mod.ts";
 import {
   NetworkJudge,
   parseReport,
   printReport,
   type Report,
   ServiceJudge,
-} from "../../../internal/health/mod.ts";
+} from "../../../internal/engine/health/mod.ts";
+import type { HealthCheck } from "../../../internal/foundations/cib/mod.ts";
 
 const PASSING: Report = { state: "passing" };
 const LOST: Report = { state: "failing", miss: { code: "no-carrier", detail: "eth0" } };

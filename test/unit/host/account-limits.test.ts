@@ -1,5 +1,5 @@
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { lookUpAccount } from "../../../internal/host/os/accounts.ts";
 
 afterEach(() => mock.restore());

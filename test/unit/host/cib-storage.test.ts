@@ -2,10 +2,10 @@ import { afterEach, beforeEach, describe, expect, test } from "bun:test";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
+import { NO_LINEAGE } from "../../../internal/engine/node/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { CibStorage, cibText, emptyCib } from "../../../internal/host/engine/cib-storage.ts";
-import { NO_LINEAGE } from "../../../internal/node/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
 
 let folder = "";
 beforeEach(() => {

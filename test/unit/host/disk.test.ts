@@ -2,10 +2,10 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { DiskError } from "../../../internal/foundations/ports/mod.ts";
 import { openLog } from "../../../internal/host/daemon/log.ts";
 import { appendToLog } from "../../../internal/host/daemon/log-file.ts";
 import { disk } from "../../../internal/host/files/disk.ts";
-import { DiskError } from "../../../internal/ports/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-disk-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, spyOn, test } from "bun:test";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { readBody } from "../../../internal/host/engine/local-http.ts";
 import { type LocalServer, listenLocal } from "../../../internal/host/engine/local-server.ts";
 import { Turns } from "../../../internal/host/engine/local-turns.ts";

@@ -2,9 +2,9 @@ import { afterEach, beforeEach, describe, expect, test } from "bun:test";
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { WatchLine } from "../../../internal/engine/node/mod.ts";
 import { callEngine, watchEngine } from "../../../internal/host/clients/local-client.ts";
 import { type LocalServer, listenLocal } from "../../../internal/host/engine/local-server.ts";
-import type { WatchLine } from "../../../internal/node/mod.ts";
 
 let folder = "";
 let socketPath = "";

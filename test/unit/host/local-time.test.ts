@@ -2,10 +2,10 @@
 import { expect, test } from "bun:test";
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { localTime, type TimeZone } from "../../../internal/base/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { localTime, type TimeZone } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { watchLocalTime } from "../../../internal/host/daemon/clock-watch.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
 import { scratch } from "../../harness/scratch.ts";
 
 const BERLIN = "CET-1CEST,M3.5.0,M10.5.0/3";

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { type ClusterEvent, record, recorded } from "../../../internal/events/mod.ts";
+import { type ClusterEvent, record, recorded } from "../../../internal/foundations/events/mod.ts";
 import { openLog } from "../../../internal/host/daemon/mod.ts";
-import { linesOf } from "../../../internal/timeline/mod.ts";
+import { linesOf } from "../../../internal/reports/timeline/mod.ts";
 
 /** The log of node1 after these events, without its first two lines. */
 async function logOf(dc: string, ...events: ClusterEvent[]): Promise<string[]> {

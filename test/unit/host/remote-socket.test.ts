@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { connect } from "node:net";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { RemoteSocket } from "../../../internal/host/remote/socket.ts";
 import { TlsStream } from "../../../internal/host/remote/tls-stream.ts";
 

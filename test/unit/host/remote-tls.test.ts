@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generate } from "selfsigned";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import type { Credentials } from "../../../internal/host/remote/credentials.ts";
 import { frameParts, RemoteFrameReader } from "../../../internal/host/remote/frames.ts";
 import { RemoteConnections } from "../../../internal/host/remote/remote-connections.ts";

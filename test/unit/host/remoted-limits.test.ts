@@ -3,7 +3,7 @@ import { afterEach, expect, mock, spyOn, test } from "bun:test";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import type { AgentHost } from "../../../internal/host/agents/agent-host.ts";
 import { RemotedHost } from "../../../internal/host/remote/remoted-host.ts";
 import { SealedStream } from "../../../internal/host/remote/sealed-stream.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { ClusterProperties } from "../../../internal/cib/mod.ts";
+import { ClusterProperties } from "../../../internal/foundations/cib/mod.ts";
 import { SchedulerInputs } from "../../../internal/host/engine/scheduler-inputs.ts";
 
 test.each([

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from "bun:test";
 import { mkdirSync, writeFileSync } from "node:fs";
-import type { RunOutcome } from "../../../internal/executor/mod.ts";
+import type { RunOutcome } from "../../../internal/engine/executor/mod.ts";
 import type { AgentRun } from "../../../internal/host/agents/agent-host.ts";
 import { createAgentHost } from "../../../internal/host/agents/agent-runner.ts";
 import { scratch } from "../../harness/scratch.ts";

@@ -1,7 +1,7 @@
 /** Real daemons, started by agents that know nothing of being watched. */
 import { afterEach, beforeEach, expect, test } from "bun:test";
 import { copyFileSync, existsSync, readFileSync, rmSync } from "node:fs";
-import type { ServiceStep } from "../../../internal/executor/mod.ts";
+import type { ServiceStep } from "../../../internal/engine/executor/mod.ts";
 import type { AgentHost } from "../../../internal/host/agents/agent-host.ts";
 import { createAgentHost } from "../../../internal/host/agents/agent-runner.ts";
 import { endedInOrder } from "../../../internal/host/agents/service-processes.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { form } from "../../../internal/api/remote/form.ts";
+import { form } from "../../../internal/frontends/api/remote/form.ts";
 import { unheededVariables } from "../../../internal/host/daemon/unheeded-variables.ts";
 import { parseDefaults } from "../../../internal/host/os/defaults-file.ts";
 

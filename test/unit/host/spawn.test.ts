@@ -11,9 +11,9 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import type { SpawnResult } from "../../../internal/foundations/ports/mod.ts";
 import { spawn } from "../../../internal/host/agents/spawn.ts";
-import type { SpawnResult } from "../../../internal/ports/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-spawn-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

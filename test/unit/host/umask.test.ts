@@ -2,10 +2,10 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { SpawnResult } from "../../../internal/foundations/ports/mod.ts";
 import { spawn } from "../../../internal/host/agents/spawn.ts";
 import { appendToLog } from "../../../internal/host/daemon/log-file.ts";
 import { useClusterUmask } from "../../../internal/host/os/umask.ts";
-import type { SpawnResult } from "../../../internal/ports/mod.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-umask-"));

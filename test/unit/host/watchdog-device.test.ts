@@ -2,10 +2,10 @@ import { describe, expect, test } from "bun:test";
 import { constants, mkdtempSync, openSync, readFileSync, readSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fromEpoch } from "../../../internal/cib/mod.ts";
-import { readWatchdog } from "../../../internal/fencer/watchdog.ts";
+import { readWatchdog } from "../../../internal/engine/fencer/watchdog.ts";
+import { fromEpoch } from "../../../internal/foundations/cib/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { agreeOnTimeout, WatchdogDevice } from "../../../internal/host/daemon/watchdog-device.ts";
-import { Element } from "../../../internal/xml/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "watchdog-"));
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "bun:test";
-import type { TimeZone } from "../../../internal/base/mod.ts";
-import { OpStatus } from "../../../internal/executor/mod.ts";
-import { Alerts } from "../../../internal/node/alerts/alerts.ts";
-import { formatTime } from "../../../internal/node/alerts/time.ts";
-import type { NodeEffect } from "../../../internal/node/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { OpStatus } from "../../../internal/engine/executor/mod.ts";
+import { Alerts } from "../../../internal/engine/node/alerts/alerts.ts";
+import { formatTime } from "../../../internal/engine/node/alerts/time.ts";
+import type { NodeEffect } from "../../../internal/engine/node/mod.ts";
+import type { TimeZone } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 type RunAlert = Extract<NodeEffect, { type: "run-alert" }>;
 const NOW_MS = Date.UTC(2026, 0, 2, 3, 4, 5) + 678;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { Reassembler, splitPayload } from "../../../internal/node/group/chunks.ts";
+import { Reassembler, splitPayload } from "../../../internal/engine/node/group/chunks.ts";
 
 function message(bytes: number): Uint8Array {
   return Uint8Array.from({ length: bytes }, (_, index) => (index * 31) % 251);

@@ -1,7 +1,7 @@
 import { expect, spyOn, test } from "bun:test";
-import { decodeMessage, type WireRequest } from "../../../internal/node/group/messages.ts";
-import { Replica } from "../../../internal/node/group/replica.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { decodeMessage, type WireRequest } from "../../../internal/engine/node/group/messages.ts";
+import { Replica } from "../../../internal/engine/node/group/replica.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { GUARDED_CIB } from "../../harness/guarded-cib.ts";
 import { cibOf, connectionTo, pairs } from "../../simulated/clusters.ts";
 import { Site } from "../../simulator/remote/site.ts";

@@ -1,11 +1,11 @@
 /** The limits of a node's endpoints: each is reached, and then passed by far. */
 
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
-import { Remoted } from "../../../internal/node/mod.ts";
-import { newLink } from "../../../internal/node/remote/link.ts";
-import { extension, tag } from "../../../internal/node/remote/lrmd/xml.ts";
-import { RemoteTools } from "../../../internal/node/remote/tools.ts";
+import { Remoted } from "../../../internal/engine/node/mod.ts";
+import { newLink } from "../../../internal/engine/node/remote/link.ts";
+import { extension, tag } from "../../../internal/engine/node/remote/lrmd/xml.ts";
+import { RemoteTools } from "../../../internal/engine/node/remote/tools.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 import { OPTIONS, Wire } from "../../harness/remote-wire.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { LocalHistory } from "../../../internal/node/history/local-history.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { LocalHistory } from "../../../internal/engine/node/history/local-history.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 
 test("the limit on remembered erasures also counts cancelled monitors", () => {
   const history = new LocalHistory({ uuid: "1", name: "node1" });

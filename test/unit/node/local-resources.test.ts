@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { LocalResources } from "../../../internal/node/history/local-resources.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { LocalResources } from "../../../internal/engine/node/history/local-resources.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 
 test("no monitor of the transition that a refresh overtook stands in for the probe", () => {
   const local = new LocalResources({ uuid: "1", name: "node1" });

@@ -1,5 +1,5 @@
 import { expect, spyOn, test } from "bun:test";
-import { Attributes } from "../../../internal/attributes/mod.ts";
+import { Attributes } from "../../../internal/engine/attributes/mod.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 
 test.each<[string, object, string]>([

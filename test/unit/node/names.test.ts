@@ -1,7 +1,7 @@
 /** Nodes that corosync.conf lists by address alone. */
 import { expect, test } from "bun:test";
-import { NodeNames, ownName } from "../../../internal/node/names.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { NodeNames, ownName } from "../../../internal/engine/node/names.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 
 const LISTED = [1, 2, 3].map((nodeId) => ({ nodeId, name: `10.0.0.${nodeId}`, nameless: true }));
 

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 
 test("a tool waits for fencing that takes longer than its own timeout", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import type { ChangeReason } from "../../../internal/controller/mod.ts";
-import { Outbox } from "../../../internal/node/group/outbox.ts";
-import type { Applied } from "../../../internal/node/group/replica.ts";
+import type { ChangeReason } from "../../../internal/engine/controller/mod.ts";
+import { Outbox } from "../../../internal/engine/node/group/outbox.ts";
+import type { Applied } from "../../../internal/engine/node/group/replica.ts";
 
 test("while the disk stalls the configuration waits for it, and the status does not", () => {
   const outbox = new Outbox();

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import type { RingEvent, RingMember } from "../../../internal/ports/mod.ts";
+import type { RingEvent, RingMember } from "../../../internal/foundations/ports/mod.ts";
 import { SimulatedCluster } from "../../simulator/mod.ts";
 import { simulateRemotes } from "../../simulator/remote/run.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 
 const nested = (levels: number): string => "<a>".repeat(levels) + "</a>".repeat(levels);

@@ -2,7 +2,7 @@ import { expect, test } from "bun:test";
 import {
   DaemonWatchdog,
   LEASE_INTERVAL_MS,
-} from "../../../internal/node/remote/daemon-watchdog.ts";
+} from "../../../internal/engine/node/remote/daemon-watchdog.ts";
 import { Stage } from "../sbd/stage.ts";
 
 /** A remote daemon that got no lease, as from the survivor of two nodes. */

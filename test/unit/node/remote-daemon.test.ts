@@ -1,7 +1,11 @@
 /** Our daemon as a Pacemaker cluster sees it. */
 import { expect, test } from "bun:test";
-import { Remoted, type RemotedEffect, type RemotedEvent } from "../../../internal/node/mod.ts";
-import { type Attributes, extension, tag } from "../../../internal/node/remote/lrmd/xml.ts";
+import {
+  Remoted,
+  type RemotedEffect,
+  type RemotedEvent,
+} from "../../../internal/engine/node/mod.ts";
+import { type Attributes, extension, tag } from "../../../internal/engine/node/remote/lrmd/xml.ts";
 import { OPTIONS } from "../../harness/remote-wire.ts";
 
 const PROVIDER = { lrmd_protocol_version: "1.2", lrmd_is_ipc_provider: true };

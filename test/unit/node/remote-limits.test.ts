@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
-import { ToolFlow } from "../../../internal/node/remote/flow.ts";
-import { type LrmdRequest, Rc } from "../../../internal/node/remote/lrmd/messages.ts";
-import { Registry } from "../../../internal/node/remote/lrmd/registry.ts";
+import { ToolFlow } from "../../../internal/engine/node/remote/flow.ts";
+import { type LrmdRequest, Rc } from "../../../internal/engine/node/remote/lrmd/messages.ts";
+import { Registry } from "../../../internal/engine/node/remote/lrmd/registry.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 
 test("a full registry takes only the resources that it knows", () => {
   const registry = new Registry({ busy: () => [], recurring: () => [] });

@@ -1,11 +1,11 @@
 /** Requests that only Pacemaker's programs make, put to a simulated cluster through the proxy. */
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
-import { tag } from "../../../internal/node/remote/lrmd/xml.ts";
-import type { FromRemote } from "../../../internal/node/remote/messages.ts";
-import { ProxyServer } from "../../../internal/node/remote/proxy/server.ts";
-import { CibOption, IpcFlag } from "../../../internal/node/remote/proxy/words.ts";
-import { Element, parseXml } from "../../../internal/xml/mod.ts";
+import { tag } from "../../../internal/engine/node/remote/lrmd/xml.ts";
+import type { FromRemote } from "../../../internal/engine/node/remote/messages.ts";
+import { ProxyServer } from "../../../internal/engine/node/remote/proxy/server.ts";
+import { CibOption, IpcFlag } from "../../../internal/engine/node/remote/proxy/words.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 
 class StockTool {

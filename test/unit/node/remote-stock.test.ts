@@ -1,10 +1,10 @@
 /** A cluster node that takes the daemon for Pacemaker's. The real one is met in test/lab/remotes.ts. */
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
-import { agentEnvironment } from "../../../internal/executor/mod.ts";
-import type { LocalCommand } from "../../../internal/node/mod.ts";
-import { type Attributes, tag } from "../../../internal/node/remote/lrmd/xml.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { agentEnvironment } from "../../../internal/engine/executor/mod.ts";
+import type { LocalCommand } from "../../../internal/engine/node/mod.ts";
+import { type Attributes, tag } from "../../../internal/engine/node/remote/lrmd/xml.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { SECRET } from "../../harness/guarded-cib.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 import { OPTIONS, Wire } from "../../harness/remote-wire.ts";

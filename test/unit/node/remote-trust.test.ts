@@ -1,8 +1,8 @@
 /** How far a cluster node relies on what a remote node's daemon says. */
 import { expect, test } from "bun:test";
-import { checkedWatchdogs } from "../../../internal/fencer/mod.ts";
-import { extension, tag } from "../../../internal/node/remote/lrmd/xml.ts";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { checkedWatchdogs } from "../../../internal/engine/fencer/mod.ts";
+import { extension, tag } from "../../../internal/engine/node/remote/lrmd/xml.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { Wire } from "../../harness/remote-wire.ts";
 import { sbdWords } from "../../harness/sbd-words.ts";
 

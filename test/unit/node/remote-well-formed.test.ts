@@ -1,7 +1,7 @@
 /** Pacemaker drops a message that is not well-formed, and its tool then waits for ever. */
 import { expect, test } from "bun:test";
-import { LrmdRequests } from "../../../internal/node/remote/lrmd/requests.ts";
-import { extension } from "../../../internal/node/remote/lrmd/xml.ts";
+import { LrmdRequests } from "../../../internal/engine/node/remote/lrmd/requests.ts";
+import { extension } from "../../../internal/engine/node/remote/lrmd/xml.ts";
 
 function sent(inner: string): string {
   let payload = "";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
-import { type LocalAnswer, Remoted } from "../../../internal/node/mod.ts";
-import { Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { type LocalAnswer, Remoted } from "../../../internal/engine/node/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { OPTIONS, Wire } from "../../harness/remote-wire.ts";
 
 const KEY = "7:1:0:uuid";

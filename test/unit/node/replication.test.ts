@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import type { LocalAnswer } from "../../../internal/node/mod.ts";
+import type { LocalAnswer } from "../../../internal/engine/node/mod.ts";
 import { SimulatedCluster } from "../../simulator/mod.ts";
 
 function started(nodes: number, seed: number): SimulatedCluster {

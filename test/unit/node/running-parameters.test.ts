@@ -1,8 +1,8 @@
 /** An address or an agent is changed while the resource runs. */
 import { expect, test } from "bun:test";
-import { OpStatus } from "../../../internal/executor/mod.ts";
-import type { LocalOutcome } from "../../../internal/node/history/local-outcome.ts";
-import { LocalResources } from "../../../internal/node/history/local-resources.ts";
+import { OpStatus } from "../../../internal/engine/executor/mod.ts";
+import type { LocalOutcome } from "../../../internal/engine/node/history/local-outcome.ts";
+import { LocalResources } from "../../../internal/engine/node/history/local-resources.ts";
 
 const TIMES = { queueTimeMs: 0, execTimeMs: 0, lastRunMs: 0, lastRcChangeMs: 0 };
 const DONE = { ...TIMES, status: OpStatus.DONE, exitReason: "", output: "", metadata: null };

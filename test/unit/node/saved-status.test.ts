@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { diffCib } from "../../../internal/cib/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { diffCib } from "../../../internal/foundations/cib/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 
 test.each(["apply_patch", "modify"])("a saved status that comes by %s is mended", (operation) => {

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { StatusDates } from "../../../internal/node/status-dates.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { StatusDates } from "../../../internal/engine/node/status-dates.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 
 /** The own wall clock was 10,000 s when the monotonic one began. */
 const NOW = { monotonicMs: 100_000, wallMs: 10_100_000 };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "bun:test";
-import type { NodeEffect } from "../../../internal/node/mod.ts";
-import { Watchdog } from "../../../internal/node/watchdog/feeder.ts";
-import type { RingQuorum } from "../../../internal/ports/mod.ts";
+import type { NodeEffect } from "../../../internal/engine/node/mod.ts";
+import { Watchdog } from "../../../internal/engine/node/watchdog/feeder.ts";
+import type { RingQuorum } from "../../../internal/foundations/ports/mod.ts";
 
 function quorum(part: Partial<RingQuorum>): RingQuorum {
   const ringId = { rep: 1, seq: 1n };

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
-import { isWatched } from "../../../internal/node/watched-services.ts";
+import { isWatched } from "../../../internal/engine/node/watched-services.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 test("no monitor runs early on a node in maintenance", () => {

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
 import { Machines } from "../../harness/pcs-with-pcsd.ts";
 
 const CONF = "/etc/corosync/corosync.conf";

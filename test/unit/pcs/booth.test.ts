@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "bun:test";
-import { pcsdApp } from "../../../internal/api/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { pcsdApp } from "../../../internal/frontends/api/mod.ts";
 import { Machines } from "../../harness/pcs-with-pcsd.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 import { bodyOf } from "../../harness/pcsd-requests.ts";

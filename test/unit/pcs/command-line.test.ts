@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { GetoptError, parseLine } from "../../../internal/pcs/frame/getopt.ts";
+import { GetoptError, parseLine } from "../../../internal/administration/pcs/frame/getopt.ts";
 import { cibOf, pcs } from "./memory.ts";
 
 describe("the command line is taken apart", () => {

@@ -1,7 +1,7 @@
 /** corosync.conf on two nodes, each with the real pcsd: changes at the same time, and files that differ. */
 import { expect, test } from "bun:test";
-import { pcsdApp } from "../../../internal/api/mod.ts";
-import { ok } from "../../../internal/base/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { pcsdApp } from "../../../internal/frontends/api/mod.ts";
 import { COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, type Outcome, pcsIn, primitive } from "./memory.ts";
 
 const two = cibOf(primitive("r") + primitive("s"));

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import { MemoryCluster } from "../../harness/config-file.ts";
 import {
   meta,

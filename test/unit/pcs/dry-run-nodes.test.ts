@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
 import { paperCluster, service, withRemote } from "../../harness/paper-cluster.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 

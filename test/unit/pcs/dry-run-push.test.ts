@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import type { Route } from "../../../internal/pcs/frame/route.ts";
-import { nouns } from "../../../internal/pcs/nouns/table.ts";
+import type { Route } from "../../../internal/administration/pcs/frame/route.ts";
+import { nouns } from "../../../internal/administration/pcs/nouns/table.ts";
 import { CHANGING, LOOKING, TRIED_ELSEWHERE } from "../../harness/pcs-verbs.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import type { Explanation } from "../../../internal/explain/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import type { Explanation } from "../../../internal/reports/explain/mod.ts";
 import { meta, type Paper, pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 

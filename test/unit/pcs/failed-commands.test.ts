@@ -1,8 +1,8 @@
 /** A command that fails leaves the configuration as it was, or says what it has left. */
 import { expect, test } from "bun:test";
-import { err } from "../../../internal/base/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { err } from "../../../internal/foundations/base/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { pcsOnSite } from "../../harness/pcs-on-site.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 import { cibOf, connectionTo, pairs, service, settle } from "../../simulated/clusters.ts";

@@ -1,6 +1,6 @@
 /** `crm_resource --meta` can put `remote-node` into a set of its own. The cluster reads all sets. */
 import { expect, test } from "bun:test";
-import { nodesInCib } from "../../../internal/pcs/resource/remote-nodes.ts";
+import { nodesInCib } from "../../../internal/administration/pcs/resource/remote-nodes.ts";
 import { pcsOnSite } from "../../harness/pcs-on-site.ts";
 import { cibOf, pairs, service, settle } from "../../simulated/clusters.ts";
 import { Site } from "../../simulator/remote/site.ts";

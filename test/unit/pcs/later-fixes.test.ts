@@ -1,7 +1,7 @@
 /** Faults of pcs 0.12.0 that pcs 0.12.1 to 0.12.3 have fixed. */
 import { expect, test } from "bun:test";
-import { err } from "../../../internal/base/mod.ts";
-import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { err } from "../../../internal/foundations/base/mod.ts";
+import { parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 import { cibOf, pcs, pcsIn, primitive } from "./memory.ts";
 

@@ -1,8 +1,13 @@
 /** pcs without a machine: a CIB in memory, one agent, and nothing else to ask. */
-import { err, ok } from "../../../internal/base/mod.ts";
-import { upgradeCib } from "../../../internal/cib/mod.ts";
-import { type PcsEnvironment, readCommandLine, runPcs } from "../../../internal/pcs/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+
+import {
+  type PcsEnvironment,
+  readCommandLine,
+  runPcs,
+} from "../../../internal/administration/pcs/mod.ts";
+import { err, ok } from "../../../internal/foundations/base/mod.ts";
+import { upgradeCib } from "../../../internal/foundations/cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 export interface Outcome {
   code: number;

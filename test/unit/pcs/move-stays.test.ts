@@ -1,8 +1,8 @@
 /** `pcs resource move` refuses beforehand what would move back, whatever kind of resource it is. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 
 const primitive = (id: string) =>

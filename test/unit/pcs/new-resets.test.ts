@@ -1,15 +1,15 @@
 /** What commands and the status say in a cluster whose nodes have leases. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
+import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import {
   ClusterCopy,
   forecastOf,
   setPair,
   switchRestartResets,
-} from "../../../internal/forecast/mod.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { factsOf, judge, type Ring } from "../../../internal/status/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/forecast/mod.ts";
+import { factsOf, judge, type Ring } from "../../../internal/reports/status/mod.ts";
 import { meta, type Paper, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 

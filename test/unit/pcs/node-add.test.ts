@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { err, ok } from "../../../internal/base/mod.ts";
-import type { NodeAnswer } from "../../../internal/pcs/nodes/access.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import type { NodeAnswer } from "../../../internal/administration/pcs/nodes/access.ts";
+import { err, ok } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { CIB, COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
 
 test("a new node gets pcsd's permissions", async () => {

@@ -1,8 +1,12 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { backupGaps } from "../../../internal/pcs/config/backup-gaps.ts";
-import { type ArchiveEntry, type PcsEnvironment, restoreNode } from "../../../internal/pcs/mod.ts";
-import { NODE_CERTIFICATES } from "../../../internal/qdevice/mod.ts";
+import { backupGaps } from "../../../internal/administration/pcs/config/backup-gaps.ts";
+import {
+  type ArchiveEntry,
+  type PcsEnvironment,
+  restoreNode,
+} from "../../../internal/administration/pcs/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { NODE_CERTIFICATES } from "../../../internal/ring/qdevice/mod.ts";
 import { Machines } from "../../harness/pcs-with-pcsd.ts";
 import { CIB, COROSYNC, COROSYNC_DEVICE, votesText } from "../../harness/pcs-world.ts";
 

@@ -1,9 +1,12 @@
 import { describe, expect, test } from "bun:test";
-import { expatError } from "../../../internal/pcs/cluster/expat-error.ts";
-import { differences } from "../../../internal/pcs/config/checkpoint.ts";
-import { completionAnswer, splitWords } from "../../../internal/pcs/help/completion.ts";
-import { nouns } from "../../../internal/pcs/nouns/table.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { expatError } from "../../../internal/administration/pcs/cluster/expat-error.ts";
+import { differences } from "../../../internal/administration/pcs/config/checkpoint.ts";
+import {
+  completionAnswer,
+  splitWords,
+} from "../../../internal/administration/pcs/help/completion.ts";
+import { nouns } from "../../../internal/administration/pcs/nouns/table.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, pcs, pcsIn, primitive } from "./memory.ts";
 
 const three = cibOf(primitive("r") + primitive("s") + primitive("t"));

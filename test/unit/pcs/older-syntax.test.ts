@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { parseAnyRelease, parseLine } from "../../../internal/pcs/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { parseAnyRelease, parseLine } from "../../../internal/administration/pcs/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { CHANGING } from "../../harness/pcs-verbs.ts";
 import { cibOf, pcs, pcsIn, primitive } from "./memory.ts";
 

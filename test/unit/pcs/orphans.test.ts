@@ -1,8 +1,8 @@
 /** A resource that was deleted while it ran. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/reports/forecast/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 

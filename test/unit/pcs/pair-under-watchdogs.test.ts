@@ -1,7 +1,7 @@
 /** With two_node, a node that feeds a watchdog is reset when it is without its peer. */
 import { expect, test } from "bun:test";
-import { err, ok } from "../../../internal/base/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { err, ok } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { CIB, pcsInWorld } from "../../harness/pcs-world.ts";
 
 const ADD = "cluster node add node2 addr=192.0.2.2";

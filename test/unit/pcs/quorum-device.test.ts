@@ -1,6 +1,6 @@
 /** `pcs quorum device` on a running pair: the order of its steps, and that a failure changes nothing. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
 import { COROSYNC, COROSYNC_DEVICE, pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 
 const ADD = "quorum device add model net host=node3 algorithm=ffsplit";

@@ -1,6 +1,6 @@
 /** A member that has refused a reload, or waits with a new key. */
 import { expect, test } from "bun:test";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
 import { pcsInWorld, type WorldRun } from "../../harness/pcs-world.ts";
 
 const WHY = "failed to parse bindnet address 'node3'";

@@ -1,7 +1,7 @@
 /** What is looked at before a machine becomes a remote or guest node. */
 import { expect, test } from "bun:test";
-import { err } from "../../../internal/base/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { err } from "../../../internal/foundations/base/mod.ts";
 import { pcsInWorld, type WorldRun } from "../../harness/pcs-world.ts";
 
 test.each([

@@ -1,7 +1,7 @@
 /** A remote node is added or removed, and its own machine does not go along. */
 import { expect, test } from "bun:test";
-import { err } from "../../../internal/base/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { err } from "../../../internal/foundations/base/mod.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 
 const FAILURE = { code: "fail", message: "unit is masked" };

@@ -1,10 +1,10 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { explainResource } from "../../../internal/explain/mod.ts";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
-import { setNodePair, setPair } from "../../../internal/forecast/pairs.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
+import { explainResource } from "../../../internal/reports/explain/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
+import { setNodePair, setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { paperCluster, TIME, withRemote } from "../../harness/paper-cluster.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 

@@ -1,6 +1,6 @@
 /** A remote node or guest is empty before it leaves the configuration. */
 import { expect, test } from "bun:test";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { pcsOnSite } from "../../harness/pcs-on-site.ts";
 import { cibOf, connectionTo, pairs, service, settle } from "../../simulated/clusters.ts";
 import { place } from "../../simulator/remote/configuration.ts";

@@ -1,9 +1,9 @@
 /** Commands after which a start no longer waits for the fencing of a lost node. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import {
   meta,
   paperCluster,

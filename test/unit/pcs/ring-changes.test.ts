@@ -1,6 +1,6 @@
 /** Verbs that change the corosync.conf of a cluster. */
 import { expect, test } from "bun:test";
-import { err, ok } from "../../../internal/base/mod.ts";
+import { err, ok } from "../../../internal/foundations/base/mod.ts";
 import { COROSYNC, pcsInWorld, type WorldRun } from "../../harness/pcs-world.ts";
 
 const IPV4 = COROSYNC.replace("ipv4-6", "ipv4");

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "bun:test";
-import { IdProvider } from "../../../internal/pcs/cib/ids.ts";
-import { ruleStatusAt } from "../../../internal/pcs/rule/in-effect.ts";
-import { parseRule } from "../../../internal/pcs/rule/parse.ts";
-import { appendRule } from "../../../internal/pcs/rule/store.ts";
-import { ruleToText } from "../../../internal/pcs/rule/text.ts";
-import { Element, parseXml } from "../../../internal/xml/mod.ts";
+import { IdProvider } from "../../../internal/administration/pcs/cib/ids.ts";
+import { ruleStatusAt } from "../../../internal/administration/pcs/rule/in-effect.ts";
+import { parseRule } from "../../../internal/administration/pcs/rule/parse.ts";
+import { appendRule } from "../../../internal/administration/pcs/rule/store.ts";
+import { ruleToText } from "../../../internal/administration/pcs/rule/text.ts";
+import { Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, pcs, primitive } from "./memory.ts";
 
 /** The rule element of a text, below a constraint with the id `c`. */

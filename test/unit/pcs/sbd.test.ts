@@ -1,9 +1,9 @@
 import { expect, test } from "bun:test";
-import { err, ok } from "../../../internal/base/mod.ts";
-import { setPair } from "../../../internal/forecast/pairs.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import { readSbdConfig } from "../../../internal/pcs/stonith/sbd-config.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { readSbdConfig } from "../../../internal/administration/pcs/stonith/sbd-config.ts";
+import { err, ok } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { CIB, COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
 

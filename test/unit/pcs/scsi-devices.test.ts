@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { type Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { Machines } from "../../harness/pcs-with-pcsd.ts";
 import { cibOf } from "./memory.ts";
 

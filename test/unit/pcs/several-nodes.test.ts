@@ -2,11 +2,11 @@
 import { describe, expect, test } from "bun:test";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import { ok } from "../../../internal/base/mod.ts";
+import type { PcsEnvironment } from "../../../internal/administration/pcs/mod.ts";
+import type { NodeAnswer } from "../../../internal/administration/pcs/nodes/access.ts";
 import { nodeAccess } from "../../../internal/command-support/peers/nodes.ts";
-import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import type { NodeAnswer } from "../../../internal/pcs/nodes/access.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { CIB, COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harness/pcs-world.ts";
 
 /** Runs a line with node2 off; `asked` is what node1 was asked to change. */

@@ -1,8 +1,8 @@
 /** What real commands say of services and settings that they did not name. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { ClusterCopy, setNodePair, suppose } from "../../../internal/forecast/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import { ClusterCopy, setNodePair, suppose } from "../../../internal/reports/forecast/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { COROSYNC, pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 

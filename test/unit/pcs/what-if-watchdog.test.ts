@@ -1,9 +1,9 @@
 import { expect, test } from "bun:test";
-import { forecastOf } from "../../../internal/forecast/mod.ts";
-import { setPair } from "../../../internal/forecast/pairs.ts";
-import { copyCluster } from "../../../internal/pcs/dry-run/copy.ts";
-import { whatIf } from "../../../internal/pcs/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { copyCluster } from "../../../internal/administration/pcs/dry-run/copy.ts";
+import { whatIf } from "../../../internal/administration/pcs/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
+import { forecastOf } from "../../../internal/reports/forecast/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { paperCluster, service, TIME, withRemote } from "../../harness/paper-cluster.ts";
 
 const votes = (expected: number, needed: number, flag = ""): string =>

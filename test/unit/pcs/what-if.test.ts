@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { setNodePair, setPair } from "../../../internal/forecast/pairs.ts";
-import { type Supposition, whatIf } from "../../../internal/pcs/mod.ts";
+import { type Supposition, whatIf } from "../../../internal/administration/pcs/mod.ts";
+import { setNodePair, setPair } from "../../../internal/reports/forecast/pairs.ts";
 import {
   meta,
   type Paper,

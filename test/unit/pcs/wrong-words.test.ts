@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { nearest } from "../../../internal/base/mod.ts";
-import { likelyMistakes } from "../../../internal/cib/mod.ts";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { nearest } from "../../../internal/foundations/base/mod.ts";
+import { likelyMistakes } from "../../../internal/foundations/cib/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, type Outcome, pcs, pcsIn, primitive } from "./memory.ts";
 
 const CIB = cibOf(

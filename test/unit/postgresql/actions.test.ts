@@ -12,13 +12,16 @@ import {
 } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
+import {
+  ensureOneFileSystem,
+  ensureOwnFolder,
+} from "../../../internal/engine/postgresql/agent/copy.ts";
+import { guardedRestore } from "../../../internal/engine/postgresql/agent/server.ts";
+import { type Instance, Notes } from "../../../internal/engine/postgresql/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { filesOf } from "../../../internal/host/postgresql/files.ts";
 import { readInstance } from "../../../internal/host/postgresql/mod.ts";
 import { localQueries } from "../../../internal/host/postgresql/queries.ts";
-import { ensureOneFileSystem, ensureOwnFolder } from "../../../internal/postgresql/agent/copy.ts";
-import { guardedRestore } from "../../../internal/postgresql/agent/server.ts";
-import { type Instance, Notes } from "../../../internal/postgresql/mod.ts";
 import { parsePromotion } from "./rules.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "postgresql-"));

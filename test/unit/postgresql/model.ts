@@ -1,5 +1,5 @@
 /**
- * A database on a few nodes, whose agents are the pure functions of `internal/postgresql`. The model knows what no agent does:
+ * A database on a few nodes, whose agents are the pure functions of `internal/engine/postgresql`. The model knows what no agent does:
  * which record is which, and which commits a client was told of. The position of a record is its place in the log.
  */
 

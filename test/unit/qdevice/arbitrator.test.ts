@@ -1,12 +1,12 @@
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import {
   Arbitrator,
   type ArbitratorOptions,
   encodeMessage,
   type Message,
   MessageReader,
-} from "../../../internal/qdevice/mod.ts";
+} from "../../../internal/ring/qdevice/mod.ts";
 import { EventQueue } from "../../simulator/mod.ts";
 import { Process } from "../../simulator/qdevice/network.ts";
 

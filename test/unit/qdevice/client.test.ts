@@ -1,8 +1,8 @@
 /** corosync-qdevice against a scripted arbitrator that answers as the original corosync-qnetd does. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { DeviceClient } from "../../../internal/qdevice/mod.ts";
-import { encodeMessage, MessageReader } from "../../../internal/qdevice/protocol.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
+import { DeviceClient } from "../../../internal/ring/qdevice/mod.ts";
+import { encodeMessage, MessageReader } from "../../../internal/ring/qdevice/protocol.ts";
 
 const settings = ok({
   clusterName: "pair",

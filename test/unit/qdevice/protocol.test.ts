@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { encodeMessage, type Message, MessageReader } from "../../../internal/qdevice/mod.ts";
+import { encodeMessage, type Message, MessageReader } from "../../../internal/ring/qdevice/mod.ts";
 
 const ring = { rep: 1, seq: 9 };
 const nodes = [{ nodeId: 1 }, { nodeId: 2 }];

@@ -3,8 +3,8 @@ import {
   parseConf,
   readConfUnresolved,
   readDeviceSettings,
-} from "../../../internal/corosync-conf/mod.ts";
-import { SURVIVES, survivableLosses } from "../../../internal/qdevice/mod.ts";
+} from "../../../internal/foundations/corosync-conf/mod.ts";
+import { SURVIVES, survivableLosses } from "../../../internal/ring/qdevice/mod.ts";
 import { COROSYNC_DEVICE } from "../../harness/pcs-world.ts";
 
 function settings(from = "", to = "") {

@@ -1,7 +1,7 @@
 /** Both ends over real sockets on loopback: who is let in, with which certificates. */
 import { afterAll, expect, setSystemTime, test } from "bun:test";
 import { type AddressInfo, createServer } from "node:net";
-import type { DeviceSettings } from "../../../internal/corosync-conf/mod.ts";
+import type { DeviceSettings } from "../../../internal/foundations/corosync-conf/mod.ts";
 import { clock } from "../../../internal/host/os/mod.ts";
 import {
   newAuthority,
@@ -15,7 +15,7 @@ import {
   SocketStream,
   serverHandshake,
 } from "../../../internal/host/qdevice/mod.ts";
-import { ARBITRATOR_NAME, Arbitrator, Connection } from "../../../internal/qdevice/mod.ts";
+import { ARBITRATOR_NAME, Arbitrator, Connection } from "../../../internal/ring/qdevice/mod.ts";
 
 const [ours, foreign, key] = [
   await newAuthority("QNet CA"),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { type QuorumOptions, VoteQuorum } from "../../../internal/quorum/mod.ts";
-import { decodeServiceHeader } from "../../../internal/wire/mod.ts";
+import { type QuorumOptions, VoteQuorum } from "../../../internal/ring/quorum/mod.ts";
+import { decodeServiceHeader } from "../../../internal/ring/wire/mod.ts";
 
 const BASE: QuorumOptions = {
   enabled: true,

@@ -4,7 +4,7 @@ import {
   CpuUse,
   type CpuVerdict,
   slownessOf,
-} from "../../../internal/ring/cpu-use.ts";
+} from "../../../internal/host/ring-daemon/cpu-use.ts";
 
 /** The verdict after these seconds. */
 function after(...seconds: Partial<CpuSample>[]): CpuVerdict {

@@ -1,6 +1,9 @@
 import { describe, expect, test } from "bun:test";
 import { deflateSync, zstdCompressSync } from "node:zlib";
-import { checkCompression, unpack } from "../../../internal/ring/transport/knet-compression.ts";
+import {
+  checkCompression,
+  unpack,
+} from "../../../internal/host/ring-daemon/transport/knet-compression.ts";
 
 const ZLIB = 1;
 const ZSTD = 7;

@@ -1,6 +1,10 @@
 import { expect, test } from "bun:test";
-import { KnetKeys } from "../../../internal/ring/transport/knet-keys.ts";
-import { encodeKnetDataHeader, KNET_DATA_HEADER, KnetCrypto } from "../../../internal/wire/mod.ts";
+import { KnetKeys } from "../../../internal/host/ring-daemon/transport/knet-keys.ts";
+import {
+  encodeKnetDataHeader,
+  KNET_DATA_HEADER,
+  KnetCrypto,
+} from "../../../internal/ring/wire/mod.ts";
 
 function key(cipher: "none" | "aes256"): KnetCrypto {
   const secret = new Uint8Array(128).fill(7);

@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { parseConf } from "../../../internal/corosync-conf/mod.ts";
-import { interpret } from "../../../internal/member/mod.ts";
-import { type KnetPorts, KnetTransport } from "../../../internal/ring/mod.ts";
-import * as wire from "../../../internal/wire/mod.ts";
+import { parseConf } from "../../../internal/foundations/corosync-conf/mod.ts";
+import { type KnetPorts, KnetTransport } from "../../../internal/host/ring-daemon/mod.ts";
+import { interpret } from "../../../internal/ring/member/mod.ts";
+import * as wire from "../../../internal/ring/wire/mod.ts";
 
 const CONF = `totem {\nversion: 2\n}\nnodelist {
 node {\nnodeid: 1\nring0_addr: 192.0.2.1\n}\nnode {\nnodeid: 2\nring0_addr: 192.0.2.2\n}\n}`;

@@ -4,12 +4,16 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Limits } from "../../../internal/base/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { FrameKind, frameHeader, jsonFrame } from "../../../internal/host/clients/ring-frames.ts";
 import { RING_MESSAGE_MAX } from "../../../internal/host/engine/ring-client.ts";
-import { Reconfiguration } from "../../../internal/member/reconfiguration.ts";
-import { type Client, type ClientEvents, ClientServer } from "../../../internal/ring/clients.ts";
-import * as rights from "../../../internal/ring/rights.ts";
+import {
+  type Client,
+  type ClientEvents,
+  ClientServer,
+} from "../../../internal/host/ring-daemon/clients.ts";
+import * as rights from "../../../internal/host/ring-daemon/rights.ts";
+import { Reconfiguration } from "../../../internal/ring/member/reconfiguration.ts";
 
 let folder: string;
 let events: ClientEvents;

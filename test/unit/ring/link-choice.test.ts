@@ -1,6 +1,6 @@
 /** Which links a packet takes. */
 import { expect, test } from "bun:test";
-import { chooseLinks } from "../../../internal/ring/transport/link-choice.ts";
+import { chooseLinks } from "../../../internal/host/ring-daemon/transport/link-choice.ts";
 
 const a = { priority: 1 };
 const b = { priority: 2 };

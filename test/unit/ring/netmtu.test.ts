@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { parseConf } from "../../../internal/corosync-conf/mod.ts";
-import { interpret, Member } from "../../../internal/member/mod.ts";
-import { MCAST_HEADER_SIZE } from "../../../internal/wire/mod.ts";
+import { parseConf } from "../../../internal/foundations/corosync-conf/mod.ts";
+import { interpret, Member } from "../../../internal/ring/member/mod.ts";
+import { MCAST_HEADER_SIZE } from "../../../internal/ring/wire/mod.ts";
 
 function memberOf(totem: string, address: string): Member {
   const tree = parseConf(

@@ -1,8 +1,8 @@
 /** Reloads over udpu without node ids, where a node's id is made of its address. */
 import { expect, test } from "bun:test";
-import { parseConf } from "../../../internal/corosync-conf/mod.ts";
-import { type ConfFile, interpret } from "../../../internal/member/mod.ts";
-import { reloaded } from "../../../internal/member/reload.ts";
+import { parseConf } from "../../../internal/foundations/corosync-conf/mod.ts";
+import { type ConfFile, interpret } from "../../../internal/ring/member/mod.ts";
+import { reloaded } from "../../../internal/ring/member/reload.ts";
 
 const HOSTS = { one: ["10.0.0.1"], two: ["10.0.0.2"], three: ["10.0.0.3"] };
 const NODES = ["ring0_addr: one", "ring0_addr: two", "ring0_addr: three\nname: third"];

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { decodeHeader, encodeHeader } from "../../../internal/sbd/format.ts";
+import { decodeHeader, encodeHeader } from "../../../internal/engine/sbd/format.ts";
 import {
   allocate,
   completeTimeouts,
@@ -9,7 +9,7 @@ import {
   runProgram,
   timeoutsProblem,
   watchdogOwner,
-} from "../../../internal/sbd/mod.ts";
+} from "../../../internal/engine/sbd/mod.ts";
 import { Stage } from "./stage.ts";
 
 /** The first sector of a disk that sbd 1.5.2 made. */

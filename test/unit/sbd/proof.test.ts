@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { proofOf } from "../../../internal/sbd/mod.ts";
+import { proofOf } from "../../../internal/engine/sbd/mod.ts";
 
 const DEVICE = {
   path: "/dev/watchdog",

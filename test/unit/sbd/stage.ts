@@ -1,6 +1,6 @@
 /** One watcher on simulated disks, in simulated time. */
-import { ok } from "../../../internal/base/mod.ts";
-import type { ClusterReport, Timeouts } from "../../../internal/sbd/mod.ts";
+
+import type { ClusterReport, Timeouts } from "../../../internal/engine/sbd/mod.ts";
 import {
   DEFAULT_TIMEOUTS,
   deliver,
@@ -9,7 +9,8 @@ import {
   Watcher,
   type WatcherSettings,
   type WatcherStatus,
-} from "../../../internal/sbd/mod.ts";
+} from "../../../internal/engine/sbd/mod.ts";
+import { ok } from "../../../internal/foundations/base/mod.ts";
 import { EventQueue } from "../../simulator/event-queue.ts";
 import { queueClock, SharedDisk } from "../../simulator/shared-disks.ts";
 

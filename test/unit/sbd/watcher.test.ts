@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { DEFAULT_TIMEOUTS } from "../../../internal/sbd/mod.ts";
+import { DEFAULT_TIMEOUTS } from "../../../internal/engine/sbd/mod.ts";
 import { SharedDisk } from "../../simulator/shared-disks.ts";
 import { Stage } from "./stage.ts";
 

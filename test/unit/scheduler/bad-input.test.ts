@@ -1,8 +1,8 @@
 /** Configurations that contradict themselves: what is wrong is named, the rest is decided all the same. */
 import { expect, test } from "bun:test";
-import { validateCib } from "../../../internal/cib/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { validateCib } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 interface Parts {
   nodes?: string;

@@ -1,7 +1,7 @@
 /** In the live cluster, a constraint means for a bundle what it means for a clone on the same hosts. */
 import { expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, pairs, service } from "../../simulated/clusters.ts";
 
 type Shape = "service" | "clone" | "bundle";

@@ -1,7 +1,7 @@
 /** The check finds graphs that are unsafe. Here, safe graphs lose some of their orders. */
 import { expect, test } from "bun:test";
-import { A, type Action, schedule } from "../../../internal/scheduler/mod.ts";
-import { violationsOf } from "../../../internal/scheduler/safety/check.ts";
+import { A, type Action, schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { violationsOf } from "../../../internal/engine/scheduler/safety/check.ts";
 import {
   meta,
   type Paper,

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { CORRECTIONS } from "../../../internal/scheduler/mod.ts";
+import { CORRECTIONS } from "../../../internal/engine/scheduler/mod.ts";
 
 const root = join(import.meta.dir, "../../..");
 
@@ -12,7 +12,7 @@ test("each correction names a test that exists", () => {
 
 test("the scheduler asks for each correction", () => {
   const files = [
-    ...new Bun.Glob("internal/scheduler/**/*.ts").scanSync({ cwd: root, absolute: true }),
+    ...new Bun.Glob("internal/engine/scheduler/**/*.ts").scanSync({ cwd: root, absolute: true }),
   ];
   const source = files
     .filter((file) => !file.endsWith("corrections.ts"))

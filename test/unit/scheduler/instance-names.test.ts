@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { readGraph } from "../../../internal/controller/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { readGraph } from "../../../internal/engine/controller/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const AGENT = 'class="ocf" provider="pacemaker" type="Dummy"';
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { flagsOf } from "../../../internal/scheduler/model/action-flags.ts";
-import { A } from "../../../internal/scheduler/model/constants.ts";
+import { flagsOf } from "../../../internal/engine/scheduler/model/action-flags.ts";
+import { A } from "../../../internal/engine/scheduler/model/constants.ts";
 
 // Found by the fuzzer with clone-max=3852: each ordering asked every instance.
 test("one instance that must and can start settles the flags of its clone's start", () => {

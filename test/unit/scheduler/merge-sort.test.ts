@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { mergeSort } from "../../../internal/scheduler/model/merge-sort.ts";
+import { mergeSort } from "../../../internal/engine/scheduler/model/merge-sort.ts";
 
 describe("mergeSort", () => {
   test("is stable", () => {

@@ -1,7 +1,7 @@
 /** Decisions about nodes that are told of, and actions that orderings make without a node. */
 import { describe, expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 interface Parts {
   quorum?: boolean;

@@ -1,9 +1,9 @@
 /** What each cluster option changes in one decision. */
 import { expect, test } from "bun:test";
-import { parametersDigest } from "../../../internal/controller/digest.ts";
-import { readGraph } from "../../../internal/controller/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { parametersDigest } from "../../../internal/engine/controller/digest.ts";
+import { readGraph } from "../../../internal/engine/controller/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { pairs } from "../../simulated/clusters.ts";
 
 const AGENT = 'class="ocf" provider="pacemaker" type="Dummy"';

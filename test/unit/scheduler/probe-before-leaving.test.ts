@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { readGraph } from "../../../internal/controller/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { readGraph } from "../../../internal/engine/controller/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
 import {
   meta,
   type Paper,

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { readGraph } from "../../../internal/controller/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { Element, parseXml } from "../../../internal/xml/mod.ts";
+import { readGraph } from "../../../internal/engine/controller/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { Element, parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf } from "../../simulated/clusters.ts";
 import { Site } from "../../simulator/remote/site.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { type Rules, schedule } from "../../../internal/scheduler/mod.ts";
+import { type Rules, schedule } from "../../../internal/engine/scheduler/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 /** Whether a monitor's failure is noticed, for each order of its entry and of the success in the same second. */

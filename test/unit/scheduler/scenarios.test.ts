@@ -2,10 +2,10 @@
 import { describe, expect, test } from "bun:test";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { upgradeCib } from "../../../internal/cib/mod.ts";
-import { TextSink, writeTransition } from "../../../internal/crm-output/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { upgradeCib } from "../../../internal/foundations/cib/mod.ts";
+import { parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { TextSink, writeTransition } from "../../../internal/reports/crm-output/mod.ts";
 
 const folder = join(import.meta.dir, "../../scenarios/scheduler");
 const record = process.env["MUSTER_RECORD"] !== undefined;

@@ -1,7 +1,7 @@
 /** A location rule whose score is a node attribute. */
 import { expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, pairs, service, settle } from "../../simulated/clusters.ts";
 import { place } from "../../simulator/remote/configuration.ts";
 import { Site } from "../../simulator/remote/site.ts";

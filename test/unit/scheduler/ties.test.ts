@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { schedule, Ties } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule, Ties } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import { cibOf, pairs, type Setting, service } from "../../simulated/clusters.ts";
 
 function tiesOf(setting: Setting) {

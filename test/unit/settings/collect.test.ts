@@ -1,9 +1,9 @@
 /** The search for a service's settings on real disks, and the findings that come of it. */
 import { expect, spyOn, test } from "bun:test";
 import * as fs from "node:fs";
-import { Limits } from "../../../internal/base/mod.ts";
-import { writeRun } from "../../../internal/rolling/run.ts";
-import { acknowledgedIn, judge, setAcknowledgement } from "../../../internal/status/mod.ts";
+import { writeRun } from "../../../internal/administration/rolling/run.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { acknowledgedIn, judge, setAcknowledgement } from "../../../internal/reports/status/mod.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { scratch } from "../../harness/scratch.ts";
 import { type Case, inputOf, inspected, settings, unitResource } from "../check/cases.ts";

@@ -1,8 +1,6 @@
 /** Folders that stand for the disks of two nodes, each with a stored CIB that has the unit `shop`. */
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
-import { clusterOf, planFor } from "../../../internal/check/mod.ts";
-import { serviceNamed } from "../../../internal/cib/mod.ts";
 import { reportSettings } from "../../../internal/command-support/settings/mod.ts";
 import {
   changesOn,
@@ -10,8 +8,10 @@ import {
   receive,
   signed,
 } from "../../../internal/command-support/sync/mod.ts";
-import type { SyncStep } from "../../../internal/settings/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { serviceNamed } from "../../../internal/foundations/cib/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import { clusterOf, planFor } from "../../../internal/reports/check/mod.ts";
+import type { SyncStep } from "../../../internal/reports/settings/mod.ts";
 import { paperCluster, TIME } from "../../harness/paper-cluster.ts";
 import { typed, unitResource } from "../check/cases.ts";
 

@@ -1,6 +1,10 @@
 /** Which paths are a service's settings, and what is shown of them. */
 import { expect, test } from "bun:test";
-import { packagedPathsOf, pathsNamedIn, shownLines } from "../../../internal/settings/mod.ts";
+import {
+  packagedPathsOf,
+  pathsNamedIn,
+  shownLines,
+} from "../../../internal/reports/settings/mod.ts";
 
 test.each([
   ["alias_maps = hash:/etc/aliases, nis:mail.aliases", ["/etc/aliases"]],

@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import * as fs from "node:fs";
 import { receive } from "../../../internal/command-support/sync/mod.ts";
 import { attributesOf, setAttributes, withDescriptor } from "../../../internal/host/files/mod.ts";
-import type { Change } from "../../../internal/settings/mod.ts";
+import type { Change } from "../../../internal/reports/settings/mod.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
 import { scratch } from "../../harness/scratch.ts";
 import { type Machine, pair, type Tree } from "./machines.ts";

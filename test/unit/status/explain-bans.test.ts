@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { explainResource, explanationText } from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { explainResource, explanationText } from "../../../internal/reports/explain/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function explained(constraints: string): string {

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { type Explanation, explainResource } from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { type Explanation, explainResource } from "../../../internal/reports/explain/mod.ts";
 import { meta, type Paper, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function explained(paper: Paper): Explanation {

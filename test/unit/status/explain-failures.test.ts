@@ -1,10 +1,10 @@
 import { expect, test } from "bun:test";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
 import {
   type Explanation,
   explainResource,
   explanationText,
-} from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+} from "../../../internal/reports/explain/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 test.each([

@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { explainResource } from "../../../internal/explain/mod.ts";
-import { setNodePair } from "../../../internal/forecast/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
+import { explainResource } from "../../../internal/reports/explain/mod.ts";
+import { setNodePair } from "../../../internal/reports/forecast/mod.ts";
 import { scaleCib } from "../../bench/scale-cib.ts";
 import { TIME } from "../../harness/paper-cluster.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { explainResource } from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { explainResource } from "../../../internal/reports/explain/mod.ts";
 import {
   meta,
   pairs,

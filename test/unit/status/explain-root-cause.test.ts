@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { explainResource, explanationText } from "../../../internal/explain/mod.ts";
-import type { ClusterCopy } from "../../../internal/forecast/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { Element } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { Element } from "../../../internal/foundations/xml/mod.ts";
+import { explainResource, explanationText } from "../../../internal/reports/explain/mod.ts";
+import type { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import {
   meta,
   type Paper,

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { historiesOf, statesOf } from "../../../internal/cib/mod.ts";
-import { type Explanation, explainResource } from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { historiesOf, statesOf } from "../../../internal/foundations/cib/mod.ts";
+import { type Explanation, explainResource } from "../../../internal/reports/explain/mod.ts";
 import { meta, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 /** `a` runs on node1, and its stop has begun. */

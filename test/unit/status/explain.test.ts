@@ -1,11 +1,11 @@
 import { expect, test } from "bun:test";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 import {
   type Explanation,
   explainResource,
   explanationText,
-} from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/explain/mod.ts";
 
 const MAGIC = "1:1:0:00000000-0000-0000-0000-000000000000";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
-import { historyOf } from "../../../internal/status/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/reports/forecast/mod.ts";
+import { historyOf } from "../../../internal/reports/status/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 const cib = paperCluster({ resources: service("a") });

@@ -1,9 +1,9 @@
 import { expect, test } from "bun:test";
-import { explainResource } from "../../../internal/explain/mod.ts";
-import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
-import { setPair } from "../../../internal/forecast/pairs.ts";
-import { whatIf } from "../../../internal/pcs/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { whatIf } from "../../../internal/administration/pcs/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { explainResource } from "../../../internal/reports/explain/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/reports/forecast/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function device(hosts: string, inner = ""): string {

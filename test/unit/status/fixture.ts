@@ -1,3 +1,5 @@
+import { unpackStatus, type WorkingSet } from "../../../internal/engine/scheduler/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import {
   clusterStatusXml,
   HtmlSink,
@@ -8,9 +10,7 @@ import {
   TextSink,
   timeTexts,
   writeClusterStatus,
-} from "../../../internal/crm-output/mod.ts";
-import { unpackStatus, type WorkingSet } from "../../../internal/scheduler/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+} from "../../../internal/reports/crm-output/mod.ts";
 
 export const NOW_MS = 1_700_000_000_000;
 

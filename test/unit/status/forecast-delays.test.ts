@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { whatIf } from "../../../internal/pcs/mod.ts";
+import { whatIf } from "../../../internal/administration/pcs/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 const LATE = '<operations><op id="s" name="start" interval="0" start-delay="90s"/>';

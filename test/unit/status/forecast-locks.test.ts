@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/reports/forecast/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 /** `a` waits for node3, which has shut down, and has come to prefer another node. */

@@ -1,7 +1,7 @@
 /** A monitor whose first result is a failure leaves its own entry pending. */
 import { expect, test } from "bun:test";
-import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/reports/forecast/mod.ts";
 import { type Paper, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function failedAtOnce(paper: Paper, id: string): Element {

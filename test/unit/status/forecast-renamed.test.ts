@@ -1,6 +1,6 @@
 /** The instances of a clone that was globally unique keep their numbers in the history. */
 import { expect, test } from "bun:test";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import { meta, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 test("a node with such an instance stops in order", () => {

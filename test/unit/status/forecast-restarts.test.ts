@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
-import { setPair } from "../../../internal/forecast/pairs.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/reports/forecast/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { meta, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 test("a new parameter restarts in place what a probe had found running", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import { meta, paperCluster, promotableService, TIME } from "../../harness/paper-cluster.ts";
 
 test.each(["node1", "node3"])(

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
-import { setPair } from "../../../internal/forecast/pairs.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/reports/forecast/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { meta, paperCluster, runsTwice, service, TIME } from "../../harness/paper-cluster.ts";
 
 test("a new parameter clears a failure, and the cluster decides again before it starts anything", () => {

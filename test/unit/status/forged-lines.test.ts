@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { fenceEventText, htmlPage, timeTexts } from "../../../internal/crm-output/mod.ts";
-import { Element, Text } from "../../../internal/xml/mod.ts";
+import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
+import { fenceEventText, htmlPage, timeTexts } from "../../../internal/reports/crm-output/mod.ts";
 import { cibOf, html, nodeState, text } from "./fixture.ts";
 
 const value = "a&#10;  * Online: [ fake ]&#13;&#x9b;&#x202e;";

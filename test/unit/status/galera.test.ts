@@ -1,8 +1,8 @@
 /** What the status and `explain` say of Galera, whose instances serve only while they are promoted. */
 import { expect, test } from "bun:test";
-import { explainResource, explanationsText } from "../../../internal/explain/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { factsOf, judge } from "../../../internal/status/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { explainResource, explanationsText } from "../../../internal/reports/explain/mod.ts";
+import { factsOf, judge } from "../../../internal/reports/status/mod.ts";
 import { pairs, TIME } from "../../harness/paper-cluster.ts";
 import { cibOf, history, nodeState, read } from "./fixture.ts";
 

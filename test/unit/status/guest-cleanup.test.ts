@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { isLiveGuestConnection } from "../../../internal/cib/mod.ts";
-import { ClusterCopy } from "../../../internal/forecast/mod.ts";
+import { isLiveGuestConnection } from "../../../internal/foundations/cib/mod.ts";
+import { ClusterCopy } from "../../../internal/reports/forecast/mod.ts";
 import { paperCluster, service, TIME, withRemote } from "../../harness/paper-cluster.ts";
 
 function failedGuest(): ClusterCopy {

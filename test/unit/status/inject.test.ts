@@ -1,8 +1,8 @@
 /** Injected events count as changes of the CIB, and only where they change something. */
 import { expect, test } from "bun:test";
-import { type Injections, inject } from "../../../internal/crm-output/mod.ts";
-import { unpackStatus, withReadingMarks } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { unpackStatus, withReadingMarks } from "../../../internal/engine/scheduler/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
+import { type Injections, inject } from "../../../internal/reports/crm-output/mod.ts";
 import { NO_INJECTIONS } from "../../harness/injections.ts";
 
 const NOW = 1_800_000_000;

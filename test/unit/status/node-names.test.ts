@@ -1,9 +1,9 @@
 /** Capitals in the names of nodes change nothing but these names. */
 import { expect, test } from "bun:test";
-import { explainResource } from "../../../internal/explain/mod.ts";
-import { ClusterCopy, forecastOf, suppose } from "../../../internal/forecast/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { explainResource } from "../../../internal/reports/explain/mod.ts";
+import { ClusterCopy, forecastOf, suppose } from "../../../internal/reports/forecast/mod.ts";
 import { paperCluster, TIME, withRemote } from "../../harness/paper-cluster.ts";
 
 const capitals = (text: string): string =>

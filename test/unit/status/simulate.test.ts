@@ -4,7 +4,7 @@ import {
   type Injections,
   inject,
   simulateTransition,
-} from "../../../internal/crm-output/mod.ts";
+} from "../../../internal/reports/crm-output/mod.ts";
 import { NO_INJECTIONS } from "../../harness/injections.ts";
 import { cibOf, element, history, NOW_MS, nodeState, read, text } from "./fixture.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "bun:test";
-import { hashOrder, readableInterval } from "../../../internal/base/mod.ts";
-import { nodeChanges, timeTexts } from "../../../internal/crm-output/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule } from "../../../internal/engine/scheduler/mod.ts";
+import { hashOrder, readableInterval } from "../../../internal/foundations/base/mod.ts";
+import { nodeChanges, timeTexts } from "../../../internal/reports/crm-output/mod.ts";
 import { cibOf, history, html, NOW_MS, nodeState, text, xml } from "./fixture.ts";
 
 const DUMMY = "ocf:pacemaker:Dummy";

@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { type EventOf, fencingMessage } from "../../../internal/events/mod.ts";
-import { english } from "../../../internal/messages/mod.ts";
-import { eventOfLine } from "../../../internal/timeline/old-logs.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { type EventOf, fencingMessage } from "../../../internal/foundations/events/mod.ts";
+import { english } from "../../../internal/foundations/messages/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import { eventOfLine } from "../../../internal/reports/timeline/old-logs.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, operation, records, timeline } from "./records.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, logLine, operation, records, type Said, timeline } from "./records.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { setPair } from "../../../internal/forecast/pairs.ts";
-import { type NodeRecords, timelineFactsOf } from "../../../internal/timeline/mod.ts";
-import { type Element, printXml } from "../../../internal/xml/mod.ts";
+import { type Element, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
+import { type NodeRecords, timelineFactsOf } from "../../../internal/reports/timeline/mod.ts";
 import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
 

@@ -1,6 +1,6 @@
 /** An outage says what held the recovery up. */
 import { expect, test } from "bun:test";
-import type { Outage } from "../../../internal/timeline/types.ts";
+import type { Outage } from "../../../internal/reports/timeline/types.ts";
 import { BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 
 interface Version {

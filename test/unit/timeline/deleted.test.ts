@@ -1,8 +1,8 @@
 /** What was deleted is not missed for ever. */
 import { expect, test } from "bun:test";
-import { configurationEvents } from "../../../internal/node/group/shared-events.ts";
-import { outageLines, type Timeline } from "../../../internal/timeline/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { configurationEvents } from "../../../internal/engine/node/group/shared-events.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
+import { outageLines, type Timeline } from "../../../internal/reports/timeline/mod.ts";
 import { BEGIN_MS, NOW_MS, operation, records, type Said, stored, timeline } from "./records.ts";
 
 /** `db` is deleted at the 20th second. */

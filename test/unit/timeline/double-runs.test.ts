@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { schedulerThread } from "../../../cmd/engine/scheduler-thread.ts";
-import type { Log } from "../../../internal/ports/mod.ts";
-import { doubleRuns, schedule } from "../../../internal/scheduler/mod.ts";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { doubleRuns, schedule } from "../../../internal/engine/scheduler/mod.ts";
+import type { Log } from "../../../internal/foundations/ports/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, timeline } from "./records.ts";
 

@@ -1,7 +1,7 @@
 /** Any change makes the scheduler run, also one that has no part in what it then decides. */
 import { expect, test } from "bun:test";
-import { setPair } from "../../../internal/forecast/pairs.ts";
-import { type Element, printXml } from "../../../internal/xml/mod.ts";
+import { type Element, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { type Saved, timelineFactsOf } from "../../../internal/timeline/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import { type Saved, timelineFactsOf } from "../../../internal/reports/timeline/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
 

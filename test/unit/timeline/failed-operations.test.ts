@@ -1,7 +1,7 @@
 /** A stop that fails need not end a service, and one that never came up is missed too. */
 import { expect, test } from "bun:test";
-import { outageLines } from "../../../internal/timeline/text.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import { outageLines } from "../../../internal/reports/timeline/text.ts";
 import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
 

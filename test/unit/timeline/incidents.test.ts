@@ -4,7 +4,7 @@ import {
   downtimeText,
   incidentsOf,
   timelineFactsOf,
-} from "../../../internal/timeline/mod.ts";
+} from "../../../internal/reports/timeline/mod.ts";
 import { BEGIN_MS, NOW_MS, operation, records, type Said } from "./records.ts";
 
 const started = operation(0, "web_start_0", "node3");

@@ -1,9 +1,9 @@
 /** A clone is away when its last instance is gone, so all of them must be known. */
 
 import { expect, test } from "bun:test";
-import { statesOf } from "../../../internal/cib/mod.ts";
-import { recorded } from "../../../internal/events/mod.ts";
-import { otherInstances } from "../../../internal/node/group/shared-events.ts";
+import { otherInstances } from "../../../internal/engine/node/group/shared-events.ts";
+import { statesOf } from "../../../internal/foundations/cib/mod.ts";
+import { recorded } from "../../../internal/foundations/events/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, operation, records, type Said, timeline } from "./records.ts";
 

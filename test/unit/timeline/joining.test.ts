@@ -1,6 +1,6 @@
 /** A node that boots while it is cut off is its own DC, and sees the others join. */
 import { expect, test } from "bun:test";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, records, timeline } from "./records.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 

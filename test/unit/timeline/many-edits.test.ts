@@ -1,7 +1,7 @@
 /** Scripts push many edits at once, and most have nothing to do with an outage. */
 import { expect, test } from "bun:test";
-import type { Outage } from "../../../internal/timeline/types.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import type { Outage } from "../../../internal/reports/timeline/types.ts";
 import { meta, type Paper, pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 

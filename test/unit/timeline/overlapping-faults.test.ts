@@ -1,7 +1,15 @@
 /** Faults that come during other work, or during other faults. The simulator's yardstick has shown each of them. */
 import { expect, test } from "bun:test";
-import type { ClusterEvent, EventOf, StoredEvent } from "../../../internal/events/mod.ts";
-import { downtimeText, incidentsOf, timelineFactsOf } from "../../../internal/timeline/mod.ts";
+import type {
+  ClusterEvent,
+  EventOf,
+  StoredEvent,
+} from "../../../internal/foundations/events/mod.ts";
+import {
+  downtimeText,
+  incidentsOf,
+  timelineFactsOf,
+} from "../../../internal/reports/timeline/mod.ts";
 import { BEGIN_MS, NOW_MS, records, type Story, stored, timeline } from "./records.ts";
 
 function op(

@@ -1,11 +1,11 @@
 /** Files of nodes, written by hand. */
-import type { ClusterEvent } from "../../../internal/events/mod.ts";
+import type { ClusterEvent } from "../../../internal/foundations/events/mod.ts";
 import {
   type NodeRecords,
   type Timeline,
   timelineFactsOf,
   timelineOf,
-} from "../../../internal/timeline/mod.ts";
+} from "../../../internal/reports/timeline/mod.ts";
 
 /** Ten seconds before a new year. */
 export const BEGIN_MS = Date.UTC(2026, 11, 31, 23, 59, 50);

@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
-import { setPair } from "../../../internal/forecast/pairs.ts";
-import { timelineFactsOf } from "../../../internal/timeline/mod.ts";
-import { newsBetween, type Snapshot } from "../../../internal/timeline/snapshot.ts";
-import { type Element, printXml } from "../../../internal/xml/mod.ts";
+import { type Element, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
+import { timelineFactsOf } from "../../../internal/reports/timeline/mod.ts";
+import { newsBetween, type Snapshot } from "../../../internal/reports/timeline/snapshot.ts";
 import { paperCluster, withRemote } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
 

@@ -1,6 +1,6 @@
 /** The removal of a lost node cancels its fencing, and leaves nothing to start. */
 import { expect, test } from "bun:test";
-import type { Outage } from "../../../internal/timeline/types.ts";
+import type { Outage } from "../../../internal/reports/timeline/types.ts";
 import { BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 
 const MEMBER = { nodes: '<node id="2" uname="b"/>', resources: "" };

@@ -1,10 +1,10 @@
 import { expect, test } from "bun:test";
-import type { ClusterEvent } from "../../../internal/events/mod.ts";
-import { english } from "../../../internal/messages/mod.ts";
-import { lossesOf } from "../../../internal/timeline/losses.ts";
-import { eventOfLine } from "../../../internal/timeline/old-logs.ts";
-import { powerCutsOf } from "../../../internal/timeline/power-cuts.ts";
-import { ofPowerCut } from "../../../internal/timeline/triggers.ts";
+import type { ClusterEvent } from "../../../internal/foundations/events/mod.ts";
+import { english } from "../../../internal/foundations/messages/mod.ts";
+import { lossesOf } from "../../../internal/reports/timeline/losses.ts";
+import { eventOfLine } from "../../../internal/reports/timeline/old-logs.ts";
+import { powerCutsOf } from "../../../internal/reports/timeline/power-cuts.ts";
+import { ofPowerCut } from "../../../internal/reports/timeline/triggers.ts";
 import { Stage } from "../sbd/stage.ts";
 
 /** What `incident` says of node1, whose watcher logged this before node2 lost it. */

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { setPair } from "../../../internal/forecast/pairs.ts";
-import { Element, printXml } from "../../../internal/xml/mod.ts";
+import { Element, printXml } from "../../../internal/foundations/xml/mod.ts";
+import { setPair } from "../../../internal/reports/forecast/pairs.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { english, type Message, say } from "../../../internal/messages/mod.ts";
-import { outageLines } from "../../../internal/timeline/mod.ts";
+import { english, type Message, say } from "../../../internal/foundations/messages/mod.ts";
+import { outageLines } from "../../../internal/reports/timeline/mod.ts";
 import { NOW_MS, operation, records, type Said, timeline } from "./records.ts";
 
 const ALL = ["s1", "s2", "s3", "s4", "s5", "s6", "s7"];

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { meta, type Paper, paperCluster, runsTwice, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 

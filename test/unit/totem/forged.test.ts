@@ -1,6 +1,6 @@
 /** Single packets that once stopped a ring without a key for good. */
 import { expect, test } from "bun:test";
-import { encodeJoin, type Join } from "../../../internal/wire/mod.ts";
+import { encodeJoin, type Join } from "../../../internal/ring/wire/mod.ts";
 import { SETTLE_MS } from "../../simulator/ring/scenario.ts";
 import { World } from "../../simulator/ring/world.ts";
 

@@ -1,6 +1,6 @@
 /** Gather: whose suspicions count, and for how long. */
 import { describe, expect, test } from "bun:test";
-import { Totem } from "../../../internal/totem/mod.ts";
+import { Totem } from "../../../internal/ring/totem/mod.ts";
 import {
   decodeJoin,
   encodeJoin,
@@ -8,7 +8,7 @@ import {
   LEAVE_NODE_ID,
   PacketType,
   packetType,
-} from "../../../internal/wire/mod.ts";
+} from "../../../internal/ring/wire/mod.ts";
 import { SIM_SETTINGS } from "../../simulator/ring/world.ts";
 
 /** Node 1 in a ring of its own, at time 0. What it sends to others is kept. */

@@ -1,9 +1,9 @@
 /** What programs that use libcpg and libquorum hear of a new ring, and that the engine's messages pass theirs. */
 import { expect, test } from "bun:test";
-import { NodeList } from "../../../internal/member/services.ts";
-import { Assembler } from "../../../internal/totem/assembler.ts";
-import { Groups } from "../../../internal/totem/mod.ts";
-import { Packer } from "../../../internal/totem/packer.ts";
+import { NodeList } from "../../../internal/ring/member/services.ts";
+import { Assembler } from "../../../internal/ring/totem/assembler.ts";
+import { Groups } from "../../../internal/ring/totem/mod.ts";
+import { Packer } from "../../../internal/ring/totem/packer.ts";
 import {
   CpgFn,
   decodeJoinList,
@@ -11,7 +11,7 @@ import {
   encodeJoinList,
   MCAST_HEADER_SIZE,
   splitGroup,
-} from "../../../internal/wire/mod.ts";
+} from "../../../internal/ring/wire/mod.ts";
 
 /** Node 1, whose process 10 is in the group. */
 function node() {

@@ -1,8 +1,8 @@
 /** A network that is silent for a while costs nobody his membership. */
 import { expect, test } from "bun:test";
-import { parseConf, readConf } from "../../../internal/corosync-conf/mod.ts";
-import { totemSettings } from "../../../internal/member/settings.ts";
-import type { TotemSettings } from "../../../internal/totem/mod.ts";
+import { parseConf, readConf } from "../../../internal/foundations/corosync-conf/mod.ts";
+import { totemSettings } from "../../../internal/ring/member/settings.ts";
+import type { TotemSettings } from "../../../internal/ring/totem/mod.ts";
 import { World } from "../../simulator/ring/world.ts";
 
 function settingsOf(totem: string, nodes: readonly number[]): TotemSettings {

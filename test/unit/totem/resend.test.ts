@@ -1,7 +1,7 @@
 /** What is sent again says so, for a transport that has more than one way. */
 import { expect, test } from "bun:test";
-import { Totem } from "../../../internal/totem/mod.ts";
-import { PacketType, packetType } from "../../../internal/wire/mod.ts";
+import { Totem } from "../../../internal/ring/totem/mod.ts";
+import { PacketType, packetType } from "../../../internal/ring/wire/mod.ts";
 import { SIM_SETTINGS } from "../../simulator/ring/world.ts";
 
 interface Sent {

@@ -1,6 +1,6 @@
 /** Fragments of knet packets, from one sending or from several of the same packet. */
 import { expect, test } from "bun:test";
-import { Assemblies, KnetReceiver } from "../../../internal/wire/mod.ts";
+import { Assemblies, KnetReceiver } from "../../../internal/ring/wire/mod.ts";
 
 const PIECE = 100;
 const PIECES = 20;

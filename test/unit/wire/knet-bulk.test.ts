@@ -8,7 +8,7 @@ import {
   decodeBulk,
   isBulk,
   KnetCrypto,
-} from "../../../internal/wire/mod.ts";
+} from "../../../internal/ring/wire/mod.ts";
 import { SeededRandom } from "../../simulator/random.ts";
 
 const random = new SeededRandom(4);

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from "node:crypto";
-import { KnetCrypto } from "../../../internal/wire/mod.ts";
+import { KnetCrypto } from "../../../internal/ring/wire/mod.ts";
 
 const secret = randomBytes(256);
 const key = secret.subarray(0, 32);

@@ -1,6 +1,6 @@
 /** When a link counts as down. */
 import { expect, test } from "bun:test";
-import { LinkState } from "../../../internal/wire/mod.ts";
+import { LinkState } from "../../../internal/ring/wire/mod.ts";
 
 const TIMERS = { pingIntervalMs: 400, pingTimeoutMs: 800, pongCount: 2, pmtudIntervalMs: 60_000 };
 const BACKED_OFF_MS = 10_000;

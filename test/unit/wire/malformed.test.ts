@@ -1,6 +1,6 @@
 /** Malformed, truncated, replayed and wrongly signed frames: counted and dropped, never a crash. */
 import { describe, expect, test } from "bun:test";
-import { Groups, RingStack } from "../../../internal/totem/mod.ts";
+import { Groups, RingStack } from "../../../internal/ring/totem/mod.ts";
 import {
   decodeKnetData,
   decodeKnetPing,
@@ -11,7 +11,7 @@ import {
   encodeToken,
   KnetCrypto,
   knetType,
-} from "../../../internal/wire/mod.ts";
+} from "../../../internal/ring/wire/mod.ts";
 import { SeededRandom } from "../../simulator/random.ts";
 import { SIM_SETTINGS } from "../../simulator/ring/world.ts";
 

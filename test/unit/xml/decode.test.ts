@@ -1,6 +1,6 @@
 /** Bytes of documents: what they say they are, else UTF-8, and nothing replaced in silence. */
 import { expect, test } from "bun:test";
-import { decodeXml } from "../../../internal/xml/mod.ts";
+import { decodeXml } from "../../../internal/foundations/xml/mod.ts";
 
 test("by byte order mark, by declaration, else UTF-8", () => {
   expect(decodeXml(Buffer.from("<é/>"))).toEqual({ ok: true, value: "<é/>" });

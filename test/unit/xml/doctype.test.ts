@@ -1,6 +1,6 @@
 /** A DOCTYPE: refused, or passed over where it was asked for; what it declares is never used. */
 import { describe, expect, test } from "bun:test";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { parseXml } from "../../../internal/foundations/xml/mod.ts";
 
 const skip = (text: string) => parseXml(text, { doctype: true });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { type Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 /** So many alike that the parser reads them by an expression, then one that is written otherwise. */
 function after(tag: string): ReturnType<typeof parseXml> {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "bun:test";
 import fc from "fast-check";
 import { XMLValidator } from "fast-xml-parser";
-import { Comment, Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { Comment, Element, parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 const name = fc.stringMatching(/^[a-z_][a-z0-9_.-]{0,6}$/);
 const value = fc.string({ unit: fc.constantFrom(..."ab <>&\"'\n\té€") });

@@ -1,6 +1,6 @@
 /** Text between tags: kept, or dropped where a document comes from a file. */
 import { expect, test } from "bun:test";
-import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { parseXml, printXml } from "../../../internal/foundations/xml/mod.ts";
 
 const STRAYED = "<a>word<b/>&lt;more<![CDATA[data]]><c> x </c></a>";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { Limits } from "../../../internal/base/mod.ts";
-import { applyCibRequest } from "../../../internal/cib/mod.ts";
-import { Element, evaluateXPath, findXPath } from "../../../internal/xml/mod.ts";
+import { Limits } from "../../../internal/foundations/base/mod.ts";
+import { applyCibRequest } from "../../../internal/foundations/cib/mod.ts";
+import { Element, evaluateXPath, findXPath } from "../../../internal/foundations/xml/mod.ts";
 
 function cibOf(count: number): Element {
   const [resources, constraints] = [new Element("resources"), new Element("constraints")];

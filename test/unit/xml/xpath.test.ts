@@ -1,5 +1,10 @@
 import { describe, expect, test } from "bun:test";
-import { type Element, evaluateXPath, findXPath, parseXml } from "../../../internal/xml/mod.ts";
+import {
+  type Element,
+  evaluateXPath,
+  findXPath,
+  parseXml,
+} from "../../../internal/foundations/xml/mod.ts";
 
 const parsed = parseXml(
   '<cib><n id="1"><a id="2" v="x"/><b id="3"><a id="4" v="y"><!--c--></a></b><a id="5"/></n><n id="6">t<a id="7" v="3"/></n></cib>',

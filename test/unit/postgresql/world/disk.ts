@@ -1,5 +1,5 @@
 /** The files of one node, in memory. Every change lasts through a power cut. */
-import { Failure, type Files } from "../../../../internal/postgresql/mod.ts";
+import { Failure, type Files } from "../../../../internal/engine/postgresql/mod.ts";
 
 export const OWNER_UID = 26;
 

@@ -1,6 +1,7 @@
 /** What the cluster does with a promotable clone, one transition after the other. A pair has an arbitrator. */
-import { Ocf } from "../../../../internal/base/mod.ts";
-import type { Parameters } from "../../../../internal/postgresql/mod.ts";
+
+import type { Parameters } from "../../../../internal/engine/postgresql/mod.ts";
+import { Ocf } from "../../../../internal/foundations/base/mod.ts";
 import type { Node } from "./node.ts";
 import type { World } from "./world.ts";
 

@@ -1,5 +1,5 @@
 /** A made-up machine, on which the real agent runs. */
-import { Ocf } from "../../../../internal/base/mod.ts";
+
 import {
   Failure,
   type Instance,
@@ -7,7 +7,8 @@ import {
   type Parameters,
   perform,
   WORKER_ACTION,
-} from "../../../../internal/postgresql/mod.ts";
+} from "../../../../internal/engine/postgresql/mod.ts";
+import { Ocf } from "../../../../internal/foundations/base/mod.ts";
 import { Disk, OWNER_UID } from "./disk.ts";
 import { portsOf } from "./ports.ts";
 import { DATA, type Data, NOTES, type Postgres } from "./postgres.ts";

@@ -1,11 +1,12 @@
 /** The agent's ports for one of its processes on a made-up node. */
-import { Ocf } from "../../../../internal/base/mod.ts";
+
 import {
   Failure,
   type Ports,
   QueryFailure,
   WORKER_ACTION,
-} from "../../../../internal/postgresql/mod.ts";
+} from "../../../../internal/engine/postgresql/mod.ts";
+import { Ocf } from "../../../../internal/foundations/base/mod.ts";
 import { segmentOf } from "../rules.ts";
 import type { Node } from "./node.ts";
 import {

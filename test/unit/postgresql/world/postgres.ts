@@ -1,6 +1,11 @@
 /** As much of PostgreSQL as the agent can tell. Each record of the log has a number of its own, and takes eight bytes. */
-import { timelineName } from "../../../../internal/postgresql/agent/data.ts";
-import type { Control, Limits, Replay, Sending } from "../../../../internal/postgresql/mod.ts";
+import { timelineName } from "../../../../internal/engine/postgresql/agent/data.ts";
+import type {
+  Control,
+  Limits,
+  Replay,
+  Sending,
+} from "../../../../internal/engine/postgresql/mod.ts";
 import { forkOf, lsnText, type Slot } from "../rules.ts";
 import type { Disk } from "./disk.ts";
 

@@ -1,0 +1,130 @@
+/** Changes of the status that can make the scheduler stop a service although nothing has failed. */
+
+import { isTrue } from "../../../foundations/base/mod.ts";
+import {
+  healthCheckOf,
+  isJobAttribute,
+  parseCheckAttribute,
+  statesOf,
+  transientPairsOf,
+} from "../../../foundations/cib/mod.ts";
+import { type ClusterEvent, type EventOf, withOwnText } from "../../../foundations/events/mod.ts";
+import type { Element } from "../../../foundations/xml/mod.ts";
+import { missedForMs, parseReport } from "../../health/mod.ts";
+
+type AttributeChange = EventOf<"attribute-changed">;
+
+/** `isLast`: the node has no attributes left, as when it leaves. */
+function* attributeChanges(
+  before: Element,
+  after: Element,
+): Generator<[AttributeChange, isLast: boolean]> {
+  const earlier = new Map(statesOf(before).map((state) => [state.id, state]));
+  for (const state of statesOf(after)) {
+    if (state === earlier.get(state.id)) continue;
+    const [old, now] = [attributesOf(earlier.get(state.id)), attributesOf(state)];
+    const node = state.get("uname") ?? state.id;
+    for (const name of new Set([...old.keys(), ...now.keys()])) {
+      const [from, to] = [old.get(name) ?? null, now.get(name) ?? null];
+      if (from !== to) yield [{ kind: "attribute-changed", node, name, from, to }, now.size === 0];
+    }
+  }
+}
+
+/** Only attributes that bear on placement are recorded: agents rewrite others at every monitor. */
+export function* attributeEvents(before: Element, after: Element): Iterable<ClusterEvent> {
+  let inRules: Set<string | null> | undefined;
+  for (const [change, isLast] of attributeChanges(before, after)) {
+    if (isLast) continue;
+    const { name, from, to } = change;
+    inRules ??= attributesInRules(after);
+    const endsPromotion =
+      name.startsWith("master-") && allowsPromotion(from) && !allowsPromotion(to);
+    if (endsPromotion || inRules.has(name) || name === "standby" || name.startsWith("#health"))
+      yield change;
+  }
+}
+
+/** Pacemaker's line for each fail count that has changed. Log watchers search for it. */
+export function* failCountLines(before: Element, after: Element): Iterable<string> {
+  for (const [{ node, name, from, to }, isLast] of attributeChanges(before, after))
+    if (name.startsWith("fail-count-") && !isLast)
+      yield withOwnText(
+        `Setting ${name}[${node}] in instance_attributes: ${from ?? "(unset)"} -> ${to ?? "(unset)"}`,
+      );
+}
+
+/** The checks that have begun or ceased to fail. */
+export function checkEvents(before: Element, after: Element): EventOf<"check-changed">[] {
+  return [...attributeChanges(before, after)].flatMap(([change]) => ofReport(change, after));
+}
+
+function ofReport(
+  { node, name, from, to }: AttributeChange,
+  cib: Element,
+): EventOf<"check-changed">[] {
+  const of = parseCheckAttribute(name);
+  if (!of?.isReport) return [];
+  const { state, miss } = parseReport(to ?? "");
+  if ((state === "failing") === (parseReport(from ?? "").state === "failing")) return [];
+  const primitive = cib.first("configuration")?.byId(of.resource, "primitive");
+  const check = primitive && of.kind === "service" ? healthCheckOf(primitive) : null;
+  const missedMs = missedForMs(miss, check?.ok ? check.value.timeoutMs : undefined);
+  return [
+    {
+      kind: "check-changed",
+      check: of.kind,
+      resource: of.resource,
+      node,
+      state,
+      ...(miss && { miss }),
+      ...(state === "failing" && { missedMs }),
+    },
+  ];
+}
+
+/** The scheduler does not read the reports of checks and jobs, so a transition goes on when they change. */
+export function changesOnlyReports(before: Element, after: Element): boolean {
+  const changes = [...attributeChanges(before, after)];
+  return (
+    changes.length > 0 &&
+    changes.every(([{ name }]) => isJobAttribute(name) || parseCheckAttribute(name)?.isReport)
+  );
+}
+
+function allowsPromotion(score: string | null): boolean {
+  return score !== null && !score.startsWith("-");
+}
+
+export function attributesOf(state: Element | undefined): Map<string, string | null> {
+  const pairs = transientPairsOf(state);
+  return new Map(pairs.map((pair) => [pair.get("name") ?? "", pair.get("value")]));
+}
+
+function attributesInRules(cib: Element): Set<string | null> {
+  const elements = [...(cib.first("configuration")?.first("constraints")?.walk() ?? [])];
+  return new Set(elements.map((each) => each.get("attribute") ?? each.get("score-attribute")));
+}
+
+export function ticketEvents(before: Element, after: Element): ClusterEvent[] {
+  const [old, now] = [ticketStates(before), ticketStates(after)];
+  return [...new Set([...old.keys(), ...now.keys()])]
+    .map((ticket) => ({
+      kind: "ticket-changed" as const,
+      ticket,
+      from: old.get(ticket) ?? "unset",
+      to: now.get(ticket) ?? "unset",
+    }))
+    .filter(({ from, to }) => from !== to);
+}
+
+/** `granted`, `standby` or `revoked` for each ticket. */
+export function ticketStates(cib: Element): Map<string, string> {
+  const tickets = cib.first("status")?.first("tickets")?.elements() ?? [];
+  return new Map(
+    tickets.map((ticket) => {
+      const held = isTrue(ticket.get("standby")) ? "standby" : "granted";
+      return [ticket.id, isTrue(ticket.get("granted")) ? held : "revoked"];
+    }),
+  );
+}

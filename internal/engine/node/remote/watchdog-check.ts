@@ -1,0 +1,84 @@
+/** Finds out whether a remote node fences itself, before the cluster counts on that. */
+
+import { isGuest, usualNvpairs } from "../../../foundations/cib/mod.ts";
+import type { Element } from "../../../foundations/xml/mod.ts";
+import { type CibChange, findNodeState, isLeaving, leftRunning } from "../../controller/mod.ts";
+import { checkedWatchdogs } from "../../fencer/mod.ts";
+import type { RemoteLink } from "./link.ts";
+import type { FromRemote } from "./messages.ts";
+import type { RemoteOutput } from "./output.ts";
+import { inMaintenance, watchdogChecked } from "./state.ts";
+
+export interface WatchdogCheckOptions {
+  cib(): Element;
+  change(changes: CibChange[], reason?: "state"): void;
+  /** How long the cluster would wait for that node's watchdog; null when it is not to have one. */
+  watchdogWaitMs(node: string): number | null;
+  /** This node has a quorum that its peers cannot have too, and that node is not being fenced. */
+  mayGrantLease(node: string): boolean;
+}
+
+/** Asks once for each connection and timeout. A guest is fenced by its container instead. */
+export function checkWatchdog(
+  link: RemoteLink,
+  options: WatchdogCheckOptions,
+  output: RemoteOutput,
+): void {
+  const waitMs = options.watchdogWaitMs(link.name);
+  if (link.phase !== "up" || waitMs === link.watchdogWaitMs) return;
+  link.watchdogWaitMs = waitMs;
+  if (waitMs === null || isGuest(options.cib(), link.name)) return;
+  const passed = (): void => {
+    link.watchdogPassedMs = waitMs;
+    // No news when the connection has only moved: the transition, with its migrations, goes on.
+    const known = checkedWatchdogs(options.cib()).get(link.name) === waitMs;
+    options.change([watchdogChecked(link.name, waitMs)], known ? "state" : undefined);
+  };
+  const overdue = (): void =>
+    output.log(
+      "warning",
+      `sbd on remote node ${link.name} does not follow the CIB, so the watchdog would not reset the node when it is lost: ` +
+        "give the node a fence device",
+    );
+  link.session?.checkWatchdog?.(waitMs, { passed, overdue });
+}
+
+/** A lease is fed on for a moment after it was asked for. */
+const LEASE_MARGIN_MS = 1_000;
+
+/** Answers muster's own daemon, which passes once it has heard that the cluster counts on its watchdog. */
+export function grantLease(
+  link: RemoteLink,
+  request: Extract<FromRemote, { kind: "lease" }>,
+  options: WatchdogCheckOptions,
+  output: RemoteOutput,
+): void {
+  if (link.phase !== "up" || !options.mayGrantLease(link.name)) return;
+  const waitMs = options.watchdogWaitMs(link.name);
+  const fits = waitMs !== null && request.timeoutMs + LEASE_MARGIN_MS <= waitMs;
+  const required = fits && !isGuest(options.cib(), link.name);
+  const passedMs = required && request.required ? waitMs : null;
+  if (passedMs !== link.watchdogPassedMs) {
+    link.watchdogPassedMs = passedMs;
+    options.change([watchdogChecked(link.name, passedMs ?? 0)]);
+  }
+  output.tell(link, { kind: "lease", askedMs: request.askedMs, required });
+}
+
+/** Once this connection is stopped, sbd may be stopped with the daemon, unseen, while the services run on. */
+export function mayBeDisarmed(cib: Element, link: RemoteLink, nowMs: number): boolean {
+  const waitMs = checkedWatchdogs(cib).get(link.name);
+  const state = findNodeState(cib, link.name);
+  if (waitMs === undefined || !leftRunning(state)) return false;
+  if (link.stopping || isLeaving(state)) return true;
+  // sbd asks for the CIB each second: after so long without it, it has reset the node.
+  if (nowMs - link.spokeMs > waitMs) return false;
+  // Other stops are taken for a cut: a start mostly follows, and if that fails the node must be fenced.
+  return inMaintenance(state) || isDisabled(cib.byId(link.name, "primitive"));
+}
+
+function isDisabled(connection: Element | null): boolean {
+  if (connection === null) return true;
+  const role = usualNvpairs(connection, "meta_attributes").get("target-role");
+  return role?.toLowerCase() === "stopped";
+}

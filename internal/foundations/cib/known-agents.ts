@@ -1,0 +1,208 @@
+/** All that muster knows of particular agents and units, in one row for each. */
+
+/** The ids of location constraints, the names of permanent node attributes, or those of cluster properties. */
+export type WrittenNames = Partial<Record<"constraint" | "attribute" | "property", RegExp>>;
+
+export interface KnownAgent {
+  /** `storage` makes a device or a file system appear. A `cache` is a database whose copies may differ. */
+  data?: "storage" | "database" | "cache" | "other";
+  /** Where Heartbeat's agent keeps its database unless a parameter says otherwise. */
+  dataFolder?: string;
+  /** What it needs for itself alone, and the parameters that name it. Many agents do not call these unique. */
+  claims?: [noun: string, ...parameters: string[]];
+  /** The units of distributions that start the same program as this OCF agent. */
+  units?: string[];
+  /** The account that it needs unless a parameter names another. */
+  user?: string;
+  /** Whoever runs it on several nodes has them replicate. The copies of MariaDB or Redis are usually on their own. */
+  replicates?: true;
+  /** It cannot replicate unless its instances are told of each other's promotions. */
+  needsNotify?: true;
+  /** How it shows whether a replica is in sync; `reports/forecast/replication.ts` has the readers. */
+  showsSync?:
+    | "drbd"
+    | "pgsql"
+    | "paf"
+    | "postgresql"
+    | "galera"
+    | "mysql"
+    | "mariadb"
+    | "score"
+    | "hana";
+  /** Every replica counts as behind while one instance is missing. */
+  needsAllPeers?: true;
+  /** A former primary needs a new copy of the data, even after a planned switchover. */
+  locksPrimaryOut?: true;
+  /** An instance catches up during its promotion, and serves only afterwards. */
+  joinsByPromotion?: true;
+  /** What it writes into the configuration. Messages call the writer `by`, or "the agent NAME". */
+  writes?: WrittenNames & { by?: string };
+  /** It writes utilization: the prefix of the parameters that turn this on, and their default. */
+  measures?: { ofNodes: boolean; prefix: string; byDefault: boolean };
+  /** A command that tests the usual settings without starting anything or binding an address, and their main file. */
+  configTest?: ConfigTest;
+  /** The same for a program whose reload succeeds although its settings are broken. Only `muster sync` runs it. */
+  reloadTest?: ConfigTest;
+}
+
+export interface ConfigTest {
+  file: string;
+  argv: string[];
+}
+
+export const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
+
+const STORAGE = { data: "storage" } as const;
+const DATABASE = { data: "database" } as const;
+const REPLICATING = { ...DATABASE, replicates: true } as const;
+const POSTGRESQL: KnownAgent = { ...DATABASE, units: ["postgresql"], needsNotify: true };
+const MYSQL_UNITS = ["mariadb", "mysql", "mysqld"];
+const REPL_INFO: KnownAgent = {
+  needsNotify: true,
+  writes: { by: "the agent mysql, mariadb, redis or ovndb-servers", property: /_REPL_INFO$/ },
+};
+const MYSQL: KnownAgent = { ...DATABASE, ...REPL_INFO, user: "mysql" };
+const SAMBA: KnownAgent = { reloadTest: { file: "/etc/samba/smb.conf", argv: ["testparm", "-s"] } };
+const HANA: KnownAgent = {
+  showsSync: "hana",
+  // The administrator sets hana_SID_glob_filter.
+  writes: {
+    by: "SAP HANA",
+    attribute: /^(hana|lpa)_/,
+    property: /^(hana|lpa)_(?!.*_glob_filter$)/,
+  },
+};
+
+/** By the agent's type, or the unit's name without `.service`. */
+export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
+  IPaddr: { claims: ["address", "ip"] },
+  IPaddr2: { claims: ["address", "ip"] },
+  IPv6addr: { claims: ["address", "ipv6addr"] },
+
+  Filesystem: { ...STORAGE, claims: ["device", "device"] },
+  LVM: { ...STORAGE, claims: ["volume", "volgrpname"] },
+  "LVM-activate": { ...STORAGE, claims: ["volume", "vgname", "lvname"] },
+  Raid1: { ...STORAGE, claims: ["array", "raiddev"] },
+  mdraid: { ...STORAGE, claims: ["array", "md_dev"] },
+  ZFS: { ...STORAGE, claims: ["pool", "pool"] },
+  crypt: { ...STORAGE, claims: ["encrypted device", "encrypted_dev"] },
+  iscsi: STORAGE,
+  rbd: STORAGE,
+  "gcp-pd-move": STORAGE,
+  "openstack-cinder-volume": STORAGE,
+  drbd: {
+    ...STORAGE,
+    claims: ["DRBD resource", "drbd_resource"],
+    units: ["drbd"],
+    needsNotify: true,
+    showsSync: "drbd",
+    needsAllPeers: true,
+    writes: { by: "DRBD", constraint: DRBD_CONSTRAINT },
+  },
+  nfsserver: { data: "other", units: ["nfs-server"] },
+  exportfs: { data: "other" },
+  iSCSITarget: { data: "other" },
+  iSCSILogicalUnit: { data: "other" },
+
+  postgresql: {
+    ...POSTGRESQL,
+    user: "postgres",
+    showsSync: "postgresql",
+    writes: { property: /-last-promotion$/ },
+  },
+  pgsql: {
+    ...POSTGRESQL,
+    user: "postgres",
+    dataFolder: "/var/lib/pgsql/data",
+    showsSync: "pgsql",
+    locksPrimaryOut: true,
+    writes: { attribute: /-(data-status|master-baseline)$/ },
+  },
+  pgsqlms: { ...POSTGRESQL, showsSync: "paf" },
+  patroni: REPLICATING,
+  galera: {
+    ...REPLICATING,
+    units: MYSQL_UNITS,
+    showsSync: "galera",
+    joinsByPromotion: true,
+    writes: { attribute: /-(last-committed|safe-to-bootstrap|no-grastate)$/ },
+  },
+  mysql: { ...MYSQL, units: MYSQL_UNITS, dataFolder: "/var/lib/mysql", showsSync: "mysql" },
+  mariadb: { ...MYSQL, units: ["mariadb"], showsSync: "mariadb" },
+  mysqld: DATABASE,
+  // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
+  redis: { data: "cache", ...REPL_INFO, units: ["redis", "redis-server"], showsSync: "score" },
+  "redis-server": { data: "cache" },
+  valkey: { data: "cache" },
+  "valkey-server": { data: "cache" },
+  mongod: REPLICATING,
+  etcd: REPLICATING,
+  slapd: { ...REPLICATING, units: ["slapd"] },
+  oracle: { ...DATABASE, user: "oracle" },
+  db2: { ...DATABASE, writes: { attribute: /^db2hadr_/ } },
+  "rabbitmq-server": REPLICATING,
+  "rabbitmq-cluster": {
+    ...REPLICATING,
+    units: ["rabbitmq-server"],
+    writes: { attribute: /^rmq-node-attr-/ },
+  },
+  "ovndb-servers": REPL_INFO,
+  ag: { needsNotify: true },
+  "azure-events": { writes: { attribute: /^azure-events/, property: /^azure-events/ } },
+  SAPHana: HANA,
+  SAPHanaController: HANA,
+
+  VirtualDomain: {
+    data: "other",
+    claims: ["virtual machine", "config"],
+    measures: { ofNodes: false, prefix: "autoset_", byDefault: true },
+  },
+  Xen: {
+    data: "other",
+    claims: ["virtual machine", "xmfile"],
+    measures: { ofNodes: false, prefix: "autoset_", byDefault: false },
+  },
+  NodeUtilization: { measures: { ofNodes: true, prefix: "", byDefault: true } },
+
+  apache: { units: ["apache2", "httpd"] },
+  apache2: { configTest: { file: "/etc/apache2/apache2.conf", argv: ["apache2ctl", "-t"] } },
+  httpd: { configTest: { file: "/etc/httpd/conf/httpd.conf", argv: ["httpd", "-t"] } },
+  haproxy: {
+    configTest: {
+      file: "/etc/haproxy/haproxy.cfg",
+      argv: ["haproxy", "-c", "-f", "/etc/haproxy/haproxy.cfg"],
+    },
+  },
+  nginx: { units: ["nginx"] },
+  named: {
+    units: ["named"],
+    reloadTest: { file: "/etc/bind/named.conf", argv: ["named-checkconf", "-z"] },
+  },
+  dovecot: { reloadTest: { file: "/etc/dovecot/dovecot.conf", argv: ["doveconf", "-n"] } },
+  mosquitto: {
+    reloadTest: {
+      file: "/etc/mosquitto/mosquitto.conf",
+      // It reads the file before it prints its help, and has the same exit code either way.
+      argv: ["sh", "-c", "! mosquitto -c /etc/mosquitto/mosquitto.conf -h 2>&1 | grep Error >&2"],
+    },
+  },
+  smb: SAMBA,
+  smbd: SAMBA,
+  postfix: { units: ["postfix"] },
+  Squid: { units: ["squid"] },
+};
+
+/** The row for an agent's type or full name. It is empty for an unknown one. */
+export function knownAgent(name: string): KnownAgent {
+  const type = name.replace(/^[^@]*:/, "");
+  return Object.hasOwn(KNOWN_AGENTS, type) ? KNOWN_AGENTS[type]! : {};
+}
+
+export function knownUnit(unit: string): KnownAgent {
+  return knownAgent(unit.replace(/\.service$/, ""));
+}
+
+/** Like {@link knownUnit}, but also for a variant such as `mariadb@shop` or `oracle-xe`. */
+export function knownFamily(type: string): KnownAgent {
+  return { ...knownAgent(type.split(/[@.-]/)[0]!), ...knownUnit(type.replace(/@.*/, "")) };
+}

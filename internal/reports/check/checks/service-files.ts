@@ -1,0 +1,161 @@
+/** Whether the next node would run a service with today's settings. */
+import { Limits, shell } from "../../../foundations/base/mod.ts";
+import { rollingValue, servicesOf } from "../../../foundations/cib/mod.ts";
+import { type Message, nameList, say } from "../../../foundations/messages/mod.ts";
+import { primitivesNamed } from "../../forecast/mod.ts";
+import { type Difference, differencesOf, type ReportedSettings } from "../../settings/mod.ts";
+import { findingId } from "../../status/mod.ts";
+import { type Cluster, namesOf } from "../cluster.ts";
+import type { Check, Found } from "../types.ts";
+
+const DIFFERS = "service-file-differs";
+/** Of one service, beside those that are acknowledged. */
+const MOST_FILES = 10;
+
+export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
+  {
+    id: DIFFERS,
+    title: "a file of a service's settings that differs between its nodes",
+    basis: "observed",
+    severity: "warning",
+    trait: "incidental",
+    *find(cluster) {
+      if (cluster.reports.length < 2) return;
+      const { acknowledged = [], rolling } = cluster.state;
+      // Until every node has had its turn, an upgrade leaves differences that need no attention.
+      const untilMs =
+        (rolling && Date.parse(rollingValue(cluster.working.cib, "started"))) || Infinity;
+      for (const { name, resources } of servicesOf(cluster.working.cib)) {
+        const all = resources.flatMap((id) =>
+          differencesOf(reportsOn(cluster, id))
+            .filter(({ changedMs }) => changedMs < untilMs)
+            .map((difference) => ({ ...difference, id })),
+        );
+        const isAccepted = ({ id, path }: (typeof all)[number]): boolean =>
+          acknowledged.includes(findingId(DIFFERS, `${id}:${path}`));
+        // Two units can name the same certificate.
+        const files = [...Map.groupBy(all, ({ path }) => path).values()].map(
+          (same) => same.find(isAccepted) ?? same[0]!,
+        );
+        const open = files
+          .filter((each) => !isAccepted(each))
+          .sort((a, b) => Number(a.isPersonal) - Number(b.isPersonal));
+        const more = open.length - MOST_FILES;
+        for (const each of [...open.slice(0, MOST_FILES), ...files.filter(isAccepted)])
+          yield {
+            ...findingOf(name, each.id, each, runningNodes(cluster, each.id)),
+            ...(each === open[MOST_FILES - 1] &&
+              more > 0 && { detail: say(`${DIFFERS}.more`, { more }) }),
+          };
+      }
+    },
+  },
+  {
+    id: "settings-not-synced",
+    title: "a node that `muster sync` could not reach, and that has not answered since",
+    basis: "observed",
+    severity: "warning",
+    trait: "incidental",
+    *find({ working, reports }) {
+      if (reports.length === 0) return;
+      const answering = reports.filter(({ settings }) => settings).map(({ node }) => node);
+      for (const { name, programs } of servicesOf(working.cib)) {
+        const missed = new Set(reports.flatMap(({ missedBySync }) => missedBySync?.[name] ?? []));
+        const nodes = namesOf(working.nodes).filter(
+          (node) => missed.has(node) && !answering.includes(node),
+        );
+        if (nodes.length === 0) continue;
+        yield {
+          subject: name,
+          nodes,
+          resources: programs,
+          text: say("settings-not-synced.text", { name, nodes: nameList(nodes) }),
+          fix: shell`muster sync ${name}`,
+        };
+      }
+    },
+  },
+  {
+    id: "settings-not-compared",
+    title: "settings that are too many, too large or not allowed to be compared",
+    basis: "observed",
+    severity: "notice",
+    *find(cluster) {
+      for (const { id } of cluster.primitives) {
+        const reports = [...reportsOn(cluster, id).values()];
+        const paths = [...new Set(reports.flatMap(({ leftOut }) => leftOut))].slice(0, MOST_FILES);
+        const about = { subject: id, resources: [id] };
+        if (reports.some(({ isTooMany }) => isTooMany))
+          yield {
+            ...about,
+            text: say("settings-not-compared.many", { id, most: Limits.settingsFiles }),
+          };
+        else if (paths.length > 0)
+          yield {
+            ...about,
+            text: say("settings-not-compared.text", { id, paths: nameList(paths) }),
+          };
+      }
+    },
+  },
+];
+
+function reportsOn({ reports }: Cluster, resource: string): Map<string, ReportedSettings> {
+  return new Map(
+    reports.flatMap(({ node, settings }) =>
+      settings?.[resource] ? [[node, settings[resource]]] : [],
+    ),
+  );
+}
+
+function runningNodes({ working }: Cluster, id: string): string[] {
+  return primitivesNamed(working, id).flatMap(({ activeOn }) => namesOf(activeOn));
+}
+
+function findingOf(name: string, id: string, difference: Difference, running: string[]): Found {
+  const { path: file, groups, isPersonal } = difference;
+  const about = { subject: `${id}:${file}`, nodes: groups.slice(1).flat(), resources: [id] };
+  const acknowledge = shell`muster check --acknowledge ${findingId(DIFFERS, about.subject)} --reason TEXT`;
+  if (isPersonal)
+    return {
+      ...about,
+      severity: "notice",
+      text: say(`${DIFFERS}.personal`, { id, file }),
+      effect: say(`${DIFFERS}.personal-effect`),
+      next: say(`${DIFFERS}.personal-next`, { acknowledge }),
+    };
+  return {
+    ...about,
+    text: textOf(id, difference, running),
+    next: say(`${DIFFERS}.next`, { acknowledge }),
+    fix: shell`muster sync ${name}`,
+  };
+}
+
+/** The newest copy need not be the right one: a new node has the defaults that its packages have just written. */
+function textOf(
+  id: string,
+  { path: file, groups, missing, newest }: Difference,
+  running: string[],
+): Message {
+  const [nodes, others] = [nameList(groups.slice(1).flat()), nameList(groups[0]!)];
+  const what =
+    missing.length > 0
+      ? say(`${DIFFERS}.missing`, { id, file, nodes: nameList(missing) })
+      : say(`${DIFFERS}.text`, { id, file, nodes, others });
+  const text = say(`${DIFFERS}.newest`, { what, newest: nameList(newest) });
+  return running.length === 0 || running.some((node) => newest.includes(node))
+    ? text
+    : say(`${DIFFERS}.unused`, { what: text, id, nodes: nameList(running) });
+}
+
+/** The files of these resources that differ on purpose, by the administrator's word. */
+export function acknowledgedFiles(
+  acknowledged: readonly string[],
+  resources: readonly string[],
+): string[] {
+  const prefixes = resources.map((id) => findingId(DIFFERS, `${id}:`));
+  return acknowledged.flatMap((each) =>
+    prefixes.flatMap((prefix) => (each.startsWith(prefix) ? each.slice(prefix.length) : [])),
+  );
+}

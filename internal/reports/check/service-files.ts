@@ -1,0 +1,73 @@
+/** What the configuration says about the settings of each resource. The node finds the files from that. */
+import { addressOf, healthCheckOf, pathList } from "../../foundations/cib/mod.ts";
+import { lineage } from "../forecast/mod.ts";
+import { pathsNamedIn, plainPath } from "../settings/mod.ts";
+import { needsOf } from "./needs.ts";
+import { isAddress, isStorage, type Primitive } from "./primitives.ts";
+import { parametersOf } from "./relations.ts";
+import { unitsOf } from "./units.ts";
+
+export interface ResourceFiles {
+  resource: string;
+  units: string[];
+  /** An agent starts the program, so only the packages of the units matter, and not their definitions. */
+  isAgent: boolean;
+  /** The files that its parameters give as its configuration. */
+  configured: string[];
+  /** Those in its command line, and the program of its health check. */
+  named: string[];
+  /** Those in the meta attribute `settings-files`. */
+  listed: string[];
+}
+
+export interface SettingsPlan {
+  node: string;
+  resources: ResourceFiles[];
+  /** What the cluster mounts or links. It exists on one node only. */
+  mounts: string[];
+  /** These addresses are no node's own. */
+  floating: string[];
+}
+
+/** The replicas of a database, and other instances with an identity, differ on purpose. */
+function hasIdentity({ resource }: Primitive): boolean {
+  return lineage(resource).some((each) => each.clone && (each.promotable || each.unique));
+}
+
+export function settingsPlanOf(
+  node: string,
+  own: readonly Primitive[],
+  all: readonly Primitive[],
+): SettingsPlan {
+  const needed = new Set(needsOf(all).map(({ name }) => name));
+  const resources = own
+    .filter(({ resource }) => !resource.fenceDevice && !isAddress(resource) && !isStorage(resource))
+    .map((primitive) => filesOf(primitive, needed))
+    .filter(({ units, configured, named, listed }) => [units, configured, named, listed].flat()[0]);
+  const mounts = all.flatMap((each) => {
+    const { directory, link } = parametersOf(each);
+    return { Filesystem: directory, symlink: link }[each.resource.type] ?? [];
+  });
+  const floating = all.flatMap(({ resource }) => addressOf(resource.xml)?.ip ?? []);
+  return { node, resources, mounts: mounts.map(plainPath), floating };
+}
+
+function filesOf(primitive: Primitive, needed: ReadonlySet<string>): ResourceFiles {
+  const { id, resource } = primitive;
+  const listed = pathList(resource.meta.get("settings-files") ?? "").map(plainPath);
+  const files = { resource: id, isAgent: resource.cls === "ocf", listed };
+  if (hasIdentity(primitive)) return { ...files, units: [], configured: [], named: [] };
+  const { command = "", cmdline_options = "", ...parameters } = parametersOf(primitive);
+  const check = healthCheckOf(resource.xml);
+  return {
+    ...files,
+    units: unitsOf(primitive),
+    configured: Object.entries(parameters).flatMap(([name, value = ""]) =>
+      /conf/i.test(name) && value.startsWith("/") && needed.has(value) ? plainPath(value) : [],
+    ),
+    named: [
+      ...pathsNamedIn(`${command} ${cmdline_options}`),
+      ...(check?.ok && check.value.target.type === "program" ? [check.value.target.path] : []),
+    ],
+  };
+}

@@ -1,0 +1,211 @@
+/** Broken replication as findings. `reports/forecast/replication.ts` knows how each agent shows it. */
+import { knownAgent } from "../../foundations/cib/mod.ts";
+import { asMessage, joined, type Message, nameList, say } from "../../foundations/messages/mod.ts";
+import {
+  DATABASE_REMARKS,
+  forcedBootstrap,
+  goesOnAlone,
+  holdsCommitsBack,
+} from "../forecast/mod.ts";
+import { finding, messagesOf, sentencesOf } from "./finding.ts";
+import type { Facts, Finding, ResourceState } from "./model.ts";
+
+type Replica = NonNullable<ResourceState["replicas"]>[number];
+
+const MEBIBYTE = 2 ** 20;
+
+/** One finding for each resource with a replica that is behind, whether or not it is acknowledged. */
+export function replicasBehind({ resources }: Facts): Finding[] {
+  return resources.flatMap((resource) => {
+    const { id, agent, serving, replicas = [] } = resource;
+    // Until its first instance serves, the others have nothing to join.
+    if (!serving && knownAgent(agent).joinsByPromotion) return [];
+    const rejoining = rejoiningNodes(resource);
+    if (rejoining.length > 0) {
+      const text = say("rejoining.text", { subject: id, nodes: nameList(rejoining) });
+      const found = { ...finding("replica-behind", id), nodes: rejoining };
+      return { ...found, ...worded(text, say("rejoining.next")) };
+    }
+    // Without a primary, a standby that merely waits for one is no problem of its own.
+    const behind = replicas.filter(
+      ({ state, hindrance }) =>
+        state === "behind" && (serving || hindrance === undefined || hindrance.step === "failing"),
+    );
+    if (behind.length === 0) return [];
+    const evidence = behind.map((each) => `${each.node}: ${each.evidence}`).join(", ");
+    const nodes = behind.map(({ node }) => node);
+    const plain = finding("replica-behind", id);
+    const text = say("replica.behind-on", { subject: id, nodes: nameList(nodes) });
+    const found = { ...plain, ...sentencesOf({ ...messagesOf(plain), text }, evidence), nodes };
+    if (!behind.some((each) => each.hindrance ?? each.lagBytes !== undefined)) return found;
+    const reasons = behind.map((each) => say("replica.on", { node: each.node, what: why(each) }));
+    const broken = behind.find(({ hindrance }) => serving && hindrance?.task === "start");
+    const next = broken
+      ? say("replica.next-broken", {
+          node: broken.node,
+          order: `${id}-rejoin=${broken.hindrance?.timeline}`,
+        })
+      : behind.every(({ hindrance }) => hindrance?.step === "slots")
+        ? say("replica.next-slots")
+        : say("replica.next");
+    return { ...found, ...worded(text, next, joined("comma", reasons)!) };
+  });
+}
+
+/** Where an instance of Galera is on its way back into a database that serves. That needs no repair. */
+export function rejoiningNodes(resource: ResourceState): string[] {
+  const { agent, serving, managed, instances, promotedMax = 0 } = resource;
+  const hasRoom = instances.filter(({ state }) => state === "promoted").length < promotedMax;
+  if (!serving || !managed || !hasRoom || !knownAgent(agent).joinsByPromotion) return [];
+  return instances
+    .filter(({ state }) => ["starting", "unpromoted", "promoting"].includes(state))
+    .map(({ node }) => node)
+    .sort();
+}
+
+function why({ hindrance, lagBytes, evidence }: Replica): Message {
+  switch (hindrance?.step) {
+    case undefined:
+      if (lagBytes === undefined) return say("verbatim", { text: evidence });
+      return lagBytes === 0
+        ? say("replica.late")
+        : say("replica.lag", { mebibytes: lagBytes / MEBIBYTE });
+    case "starting":
+    case "connecting":
+    case "disconnected":
+    case "stalled":
+    case "rewinding":
+      return say(`replica.${hindrance.step}`);
+    case "copying":
+      return say("replica.copying", { percent: hindrance.percent ?? 0 });
+    case "failing":
+      return say("replica.failing", { task: hindrance.task ?? "", error: hindrance.error ?? "" });
+    case "slots":
+      return say("replica.slots", { slots: nameList(hindrance.slots ?? []) });
+    case "diverged":
+    case "foreign":
+      return say("replica.waits");
+    default:
+      return say("replica.no-primary");
+  }
+}
+
+/** Whether a promoted instance of the resource has published that. */
+function primarySays(
+  says: typeof holdsCommitsBack,
+  { id, instances }: ResourceState,
+  nodes: Facts["nodes"],
+): boolean {
+  const isPromotedOn = (name: string): boolean =>
+    instances.some(({ node, state }) => node === name && state === "promoted");
+  return nodes.some(
+    ({ name, attributes }) => isPromotedOn(name) && says(id, (key) => attributes[key]),
+  );
+}
+
+export function commitsWaiting({ resources, nodes }: Facts): Finding[] {
+  return resources
+    .filter((resource) => primarySays(holdsCommitsBack, resource, nodes))
+    .map(({ id }) => finding("commits-wait", id));
+}
+
+/** What ocf:muster:postgresql has noticed about servers that work. Missing slots make a standby count as behind instead. */
+export function* databaseRemarks({ resources, nodes }: Facts): Generator<Finding> {
+  for (const resource of resources.filter(({ agent }) => agent === "ocf:muster:postgresql")) {
+    const { id } = resource;
+    if (primarySays(goesOnAlone, resource, nodes)) yield finding("database-alone", id);
+    for (const remark of DATABASE_REMARKS.filter((each) => each !== "slots-missing")) {
+      const valueOn = ({ attributes }: Facts["nodes"][number]): string =>
+        attributes[`${id}-${remark}`] ?? "";
+      const concerned = nodes.filter((node) => valueOn(node) !== "");
+      if (concerned.length === 0) continue;
+      const detail = [...Map.groupBy(concerned, valueOn)]
+        .map(([value, same]) => `${same.map(({ name }) => name).join(", ")}: ${value}`)
+        .join("; ");
+      // It names no nodes, or planned work would take it for a new finding after each switch.
+      yield remark === "disk-fills"
+        ? fillingDisks(resource, concerned, detail)
+        : finding(`database-${remark}`, id, [], detail);
+    }
+  }
+}
+
+/** A switch is only offered, because the standbys have the same data, and usually fill up next. */
+function fillingDisks(resource: ResourceState, filling: Facts["nodes"], detail: string): Finding {
+  const { id, parents, instances, replicas = [] } = resource;
+  const fills = (node: string): boolean => filling.some(({ name }) => name === node);
+  const node = replicas.find((each) => each.state === "in-sync" && !fills(each.node))?.node;
+  if (
+    node === undefined ||
+    !instances.some((each) => each.state === "promoted" && fills(each.node))
+  )
+    return finding("database-disk-fills", id, [], detail);
+  const command = ["resource", "move", parents[0] ?? id, node, "--promoted"];
+  const found = finding("database-disk-fills", id, command);
+  const next = say("database-disk-fills.switch", { node });
+  return { ...found, ...sentencesOf({ ...messagesOf(found), next }, detail) };
+}
+
+/** Where an agent waits, because going on could lose commits. */
+export function decisionsNeeded({ resources, nodes }: Facts): Finding[] {
+  return resources.flatMap(({ id, agent, serving, replicas = [] }) => {
+    const toServe = knownAgent(agent).joinsByPromotion ? toBootstrap : toPromote;
+    const found = replicas.flatMap((each) => (serving ? toRejoin : toServe)(id, each, nodes));
+    // Findings of one kind and resource share their id, so the next shows when this one is settled.
+    return found.slice(0, 1);
+  });
+}
+
+function toRejoin(subject: string, { node, hindrance }: Replica): Finding[] {
+  if (hindrance?.step !== "diverged" && hindrance?.step !== "foreign") return [];
+  const { step, commits, timeline } = hindrance;
+  const code = step === "diverged" && commits === undefined ? "uncounted" : step;
+  const text = say(`replica-waits.${code}`, { node, subject, commits: commits ?? 0 });
+  const command = ["node", "attribute", node, `${subject}-rejoin=${timeline}`];
+  const found = finding("replica-waits", subject, command);
+  return [{ ...found, ...worded(text, say("replica-waits.next")), nodes: [node] }];
+}
+
+/** The order to promote can lose commits, so it is only named, and is not the finding's command. */
+function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
+  const { step, timeline, needed = [] } = hindrance ?? {};
+  if (step !== "waiting" && step !== "several" && step !== "missing") return [];
+  const order = `${subject}-promote=${timeline}`;
+  const found = { ...finding("promotion-waits", subject), nodes: needed };
+  if (step !== "waiting") {
+    const text = say(`promotion-waits.${step}`, { subject });
+    return [{ ...found, ...worded(text, say("promotion-waits.choose", { order })) }];
+  }
+  if (needed.length === 0) return [found];
+  const text = say("promotion-waits.needed", { subject, needed: anyOf(needed) });
+  return [{ ...found, ...worded(text, say("promotion-waits.force", { node, order })) }];
+}
+
+/**
+ * As with `toPromote`, the command that can lose commits is only named. It is not offered while a node that is online has
+ * yet to report, because that node may have the newest data. Its instance is about to start, or has a finding of its own.
+ */
+function toBootstrap(subject: string, { hindrance }: Replica, all: Facts["nodes"]): Finding[] {
+  const nodes = hindrance?.needed ?? [];
+  const there = all.filter(({ state }) => state === "online" || state === "joining");
+  const mayReturn = nodes.filter((node) => all.some(({ name }) => name === node));
+  const forced = forcedBootstrap(subject, there, mayReturn);
+  if (!forced || nodes.length === 0 || there.some(({ name }) => nodes.includes(name))) return [];
+  const values = { ...forced, subject, nodes: nameList(nodes) };
+  const words = worded(say("bootstrap-waits.text", values), say("bootstrap-waits.next", values));
+  return [{ ...finding("promotion-waits", subject), ...words, nodes }];
+}
+
+function anyOf([first = "", ...rest]: string[]): Message {
+  return rest.length === 0
+    ? say("verbatim", { text: first })
+    : say("promotion-waits.either", { first, second: anyOf(rest) });
+}
+
+function worded(
+  text: Message,
+  next: Message,
+  detail: Message | "" = "",
+): ReturnType<typeof sentencesOf> {
+  return sentencesOf({ text, effect: asMessage(""), next }, detail);
+}
