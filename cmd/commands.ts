@@ -100,7 +100,7 @@ export const commands: Record<string, Command> = {
   },
   look: {
     summary: "reads the cluster's state for pcsd's web page and API",
-    load: () => import("./query/main.ts"),
+    load: () => import("./look/main.ts"),
     subcommand: true,
     internal: true,
   },

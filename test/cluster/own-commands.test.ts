@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { commands, ownCommands } from "../../cmd/commands.ts";
-import { ownPages } from "../../cmd/manual/own-pages.ts";
 import { optionRows, visibleForms } from "../../internal/command-support/program/mod.ts";
 import { schemaOf } from "../../internal/command-support/program/result-schema.ts";
+import { ownPages } from "../../packaging/manual/own-pages.ts";
 import { Cluster } from "../harness/cluster.ts";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 

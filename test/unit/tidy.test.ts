@@ -140,7 +140,7 @@ describe("boundaries between the modules", () => {
 
   test("the reports match no pattern against a sentence", () => {
     const readers =
-      /^(internal\/((?!command-support\/check)[\w-]+\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group))|command-support\/(cluster|service-output))|cmd\/(alert|query|status|top))\//;
+      /^(internal\/((?!command-support\/check)[\w-]+\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group))|command-support\/(cluster|service-output))|cmd\/(alert|look|status|top))\//;
     const sentence = String.raw`(?:\w+\??\.)*(?:text|cause|message)`;
     const parses = new RegExp(
       String.raw`\b${sentence}\??\.(?:startsWith|endsWith|includes|match|matchAll|search)\(|\.(?:test|exec)\(${sentence}\b`,
@@ -150,7 +150,7 @@ describe("boundaries between the modules", () => {
       .filter((file) => readers.test(file) && parses.test(readFileSync(join(root, file), "utf8")));
     expect(parsing.sort()).toEqual([
       // Sorts the refusals of pcs, whose wording is the original's.
-      "cmd/query/pcs.ts",
+      "cmd/look/pcs.ts",
       // Picks an agent's output from the log.
       "internal/command-support/service-output/own.ts",
       // Pads the numbers of a timestamp.

@@ -1,6 +1,6 @@
 /**
  * The runtime under us obeys environment variables, some of which run foreign code. The executable
- * hides them before the runtime starts (cmd/build/entry.ts) by overwriting their first letter.
+ * hides them before the runtime starts (packaging/compile/entry.ts) by overwriting their first letter.
  */
 
 /** How the names begin that the runtime and its libraries read. */

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { bashAsking } from "../../../cmd/manual/completion.ts";
 import { completionAt } from "../../../internal/administration/pcs/mod.ts";
+import { bashAsking } from "../../../packaging/manual/completion.ts";
 import { toolShell } from "../../harness/tool-shell.ts";
 
 test.each([

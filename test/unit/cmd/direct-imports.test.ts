@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { join, resolve } from "node:path";
-import { withDirectImports } from "../../../cmd/build/direct-imports.ts";
+import { withDirectImports } from "../../../packaging/compile/direct-imports.ts";
 
 const root = resolve(import.meta.dir, "../../..");
 const rewritten = (text: string) =>

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-const COLLECT = join(import.meta.dir, "../../../cmd/query/metrics/collect.ts");
+const COLLECT = join(import.meta.dir, "../../../cmd/look/metrics/collect.ts");
 
 test("a split brain is told although drbdsetup fails", () => {
   const root = mkdtempSync(join(tmpdir(), "metrics-"));

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { visiblePart, withinLimit } from "../../../cmd/query/timeline.ts";
+import { visiblePart, withinLimit } from "../../../cmd/look/timeline.ts";
 import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { Element } from "../../../internal/foundations/xml/mod.ts";
 import type { Timeline } from "../../../internal/reports/status/mod.ts";

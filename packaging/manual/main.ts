@@ -1,14 +1,14 @@
 /**
  * Writes manual pages and shell completions for every program, from the tables that `--help` prints.
- * Usage: `bun run cmd/manual/main.ts EXECUTABLE FOLDER`; FOLDER gets man5, man7, man8, bash and zsh.
+ * Usage: `bun run packaging/manual/main.ts EXECUTABLE FOLDER`; FOLDER gets man5, man7, man8, bash and zsh.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtinAgents } from "../../agents/mod.ts";
+import { commands } from "../../cmd/commands.ts";
 import type { Noun } from "../../internal/administration/pcs/mod.ts";
 import { nouns, PCS_OPTIONS } from "../../internal/administration/pcs/mod.ts";
 import { VERSION } from "../../internal/foundations/base/mod.ts";
-import { commands } from "../commands.ts";
 import { bashAsking, bashOptions, zshAsking, zshOptions } from "./completion.ts";
 import { type Help, readHelp } from "./help-text.ts";
 import { type DescribedThing, metadataPage } from "./metadata-page.ts";
@@ -20,7 +20,7 @@ const DAEMONS = ["corosync", "pacemakerd", "pcsd"];
 
 /** These only describe options, which their pages list. */
 const DESCRIBING = ["based", "controld", "fenced", "schedulerd"].map((name) => `pacemaker-${name}`);
-const WRITTEN_PAGES = join(import.meta.dir, "../../packaging/man");
+const WRITTEN_PAGES = join(import.meta.dir, "../man");
 
 function helpOf(executable: string, name: string, summary: string): Help {
   if (DAEMONS.includes(name)) return readHelp(name, summary, "");
@@ -92,7 +92,7 @@ function describedThings(executable: string): DescribedThing[] {
 
 const [executable, folder] = process.argv.slice(2);
 if (executable === undefined || folder === undefined) {
-  console.error("usage: bun run cmd/manual/main.ts EXECUTABLE FOLDER");
+  console.error("usage: bun run packaging/manual/main.ts EXECUTABLE FOLDER");
   process.exit(1);
 }
 console.log(`${await write(executable, folder)} manual pages in ${folder}`);

@@ -1,4 +1,6 @@
 /** The manual pages of muster's own commands, from their declarations. */
+
+import { commands, ownCommands } from "../../cmd/commands.ts";
 import {
   type Declaration,
   type Form,
@@ -10,7 +12,6 @@ import {
   synopsisOf,
   visibleForms,
 } from "../../internal/command-support/program/mod.ts";
-import { commands, ownCommands } from "../commands.ts";
 import { escapeRoff, page, SEE_ALSO } from "./roff.ts";
 
 const CONVENTIONS = `These options mean the same in every command that has them: --json, --json-lines, --quiet,

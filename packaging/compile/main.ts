@@ -4,12 +4,12 @@
  */
 import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { rewordCrashTexts } from "./build/crash-text.ts";
-import { directImports } from "./build/direct-imports.ts";
-import { replaceEntry } from "./build/entry.ts";
-import { commands } from "./commands.ts";
+import { commands } from "../../cmd/commands.ts";
+import { rewordCrashTexts } from "./crash-text.ts";
+import { directImports } from "./direct-imports.ts";
+import { replaceEntry } from "./entry.ts";
 
-const root = resolve(import.meta.dir, "..");
+const root = resolve(import.meta.dir, "../..");
 const dist = resolve(process.env["MUSTER_DIST"] ?? join(root, "dist"));
 mkdirSync(dist, { recursive: true });
 
