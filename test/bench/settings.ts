@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { NodeReport } from "../../internal/reports/check/mod.ts";
 import { differencesOf } from "../../internal/reports/settings/mod.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
-import { type Machine, pair } from "../unit/settings/machines.ts";
+import { type Machine, pair } from "../unit/reports/settings/machines.ts";
 
 const ROUNDS = 5;
 const folder = mkdtempSync(`${tmpdir()}/muster-bench-`);

@@ -7,7 +7,7 @@ import type { Prediction } from "../../internal/administration/pcs/mod.ts";
 import type { Explanation } from "../../internal/reports/explain/mod.ts";
 import type { ForecastStep } from "../../internal/reports/forecast/mod.ts";
 import { withCluster } from "../harness/sandbox-fixture.ts";
-import { SeededRandom } from "../simulator/random.ts";
+import { SeededRandom } from "../simulator/world/random.ts";
 import { adviceOf, standing } from "./advice.ts";
 import { NODES, Stage, TROUBLES } from "./stage.ts";
 

@@ -1,5 +1,5 @@
 import type { Element } from "../../internal/foundations/xml/mod.ts";
-import { SeededRandom } from "../simulator/random.ts";
+import { SeededRandom } from "../simulator/world/random.ts";
 
 /** One case. True: the input was taken; false: it was refused. To throw is the fault. */
 export type Target = (change: Mutator) => boolean | Promise<boolean>;

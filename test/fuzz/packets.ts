@@ -2,7 +2,7 @@
 import assert from "node:assert";
 import { Groups, RingStack } from "../../internal/ring/totem/mod.ts";
 import * as wire from "../../internal/ring/wire/mod.ts";
-import { SIM_SETTINGS } from "../simulator/ring/world.ts";
+import { SIM_SETTINGS } from "../simulator/world/ring/world.ts";
 import type { Target } from "./mutator.ts";
 
 const nothing = (): void => {};

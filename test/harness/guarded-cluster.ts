@@ -6,7 +6,7 @@ import type {
   Peer,
 } from "../../internal/engine/node/mod.ts";
 import { printXml } from "../../internal/foundations/xml/mod.ts";
-import { SimulatedCluster } from "../simulator/mod.ts";
+import { SimulatedCluster } from "../simulator/world/mod.ts";
 import { GUARDED_CIB } from "./guarded-cib.ts";
 
 type Who = string | Peer;

@@ -8,7 +8,7 @@ import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { ClusterCopy, placementOf, setNodePair } from "../../internal/reports/forecast/mod.ts";
 import { factsOf, type Ring } from "../../internal/reports/status/mod.ts";
 import { SURVIVES } from "../../internal/ring/qdevice/mod.ts";
-import { inspected } from "../unit/check/cases.ts";
+import { inspected } from "../unit/reports/check/cases.ts";
 import { service, TIME } from "./paper-cluster.ts";
 import { replicated } from "./replicated.ts";
 import { fakeRunner } from "./runner.ts";

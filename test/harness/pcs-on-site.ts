@@ -3,7 +3,7 @@
 import type { PcsEnvironment } from "../../internal/administration/pcs/mod.ts";
 import { ok } from "../../internal/foundations/base/mod.ts";
 import { printXml } from "../../internal/foundations/xml/mod.ts";
-import type { Site } from "../simulator/remote/site.ts";
+import type { Site } from "../simulator/world/remote/site.ts";
 import { pcsInWorld, type WorldRun } from "./pcs-world.ts";
 
 const HERE = "node2";

@@ -12,7 +12,7 @@ import type { RemoteLinksOptions } from "../../internal/engine/node/remote/optio
 import { localTime, UTC } from "../../internal/foundations/base/mod.ts";
 import { localDate } from "../../internal/foundations/cib/mod.ts";
 import { Element, printXml } from "../../internal/foundations/xml/mod.ts";
-import { asFromPacemaker } from "../simulator/remote/connection.ts";
+import { asFromPacemaker } from "../simulator/world/remote/connection.ts";
 
 let peers = 0;
 

@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { commands, ownCommands } from "../../cmd/commands.ts";
 import { argumentsOf } from "../../internal/command-support/program/declaration.ts";
-import { SeededRandom } from "../simulator/random.ts";
+import { SeededRandom } from "../simulator/world/random.ts";
 import { disagreements, type Typed } from "./judge.ts";
 import { AGENT_TYPES, CONFIGURATION, NODES, SERVICES, settingsOf, World } from "./world.ts";
 

@@ -228,7 +228,7 @@ async function pictures(folder: string): Promise<void> {
     "for kind in no-alert watchdog-unproven; do muster check --acknowledge $kind; done; muster check || true",
   );
   await Bun.sleep(120_000);
-  const program = join(import.meta.dir, "../demo/machine-pictures.ts");
+  const program = join(import.meta.dir, "../page/machine-pictures.ts");
   const { ok, out } = await labAsync("net", process.execPath, program, `${NET}.0.11`, folder);
   ensure(ok, out);
 }

@@ -53,9 +53,9 @@ const SIMULATIONS: Step[] = [
     name,
     command: `npm run --silent sim -- ${words} --from ${FIRST_SEED}`,
   })),
-  { name: "forecast", command: "bun test/sim/forecast.ts" },
+  { name: "forecast", command: "bun test/simulator/programs/forecast.ts" },
   { name: "hurried-administrator", command: `bun test/hurried/sandbox.ts ${FIRST_SEED} 105` },
-  { name: "planted-bugs", command: "bun test/sim/bugs.ts" },
+  { name: "planted-bugs", command: "bun test/simulator/programs/bugs.ts" },
 ];
 
 const OF_CLUSTERS: Step[] = [
@@ -126,7 +126,7 @@ const OF_PACKAGES: Step[] = [
   inLab("bare", "bare"),
   {
     name: "page-forms",
-    command: "bun test/demo/forms.ts",
+    command: "bun test/page/forms.ts",
     needs: programs("chromium", "unshare", "ip"),
   },
   ...["debian-11", "units"].map((name) => onPlatform(name)),

@@ -19,7 +19,7 @@ import {
   MCAST_HEADER_SIZE,
   putMcastHeader,
 } from "../../internal/ring/wire/mod.ts";
-import { SeededRandom } from "../simulator/random.ts";
+import { SeededRandom } from "../simulator/world/random.ts";
 import { atRest, type RecordingClient, RING_KEY, Rings } from "./rings.ts";
 
 const FRAMES = Number(process.env["MUSTER_HOSTILE_FRAMES"] ?? "20000");

@@ -7,9 +7,9 @@ const rewritten = (text: string) =>
   withDirectImports(join(root, "cmd/example.ts"), text).replaceAll(root, "");
 
 test("a value comes from the file that defines it, and a type is left out", () => {
-  expect(rewritten('import { type Result, VERSION as v } from "../internal/base/mod.ts";')).toBe(
-    'import { VERSION as v } from "/internal/foundations/base/version.ts";',
-  );
+  expect(
+    rewritten('import { type Result, VERSION as v } from "../internal/foundations/base/mod.ts";'),
+  ).toBe('import { VERSION as v } from "/internal/foundations/base/version.ts";');
 });
 
 test("a dynamic import loads only the file that it needs", () => {
@@ -19,7 +19,9 @@ test("a dynamic import loads only the file that it needs", () => {
 });
 
 test("a name that no file exports fails the build", () => {
-  expect(() => rewritten('import { missing } from "../internal/base/mod.ts";')).toThrow("missing");
+  expect(() => rewritten('import { missing } from "../internal/foundations/base/mod.ts";')).toThrow(
+    "missing",
+  );
 });
 
 test("so does a dynamic import of which one member is taken", () => {

@@ -8,7 +8,7 @@ import {
 import { packPart } from "../../../internal/command-support/incident/pack.ts";
 import { printXml } from "../../../internal/foundations/xml/mod.ts";
 import { pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
-import { BEGIN_MS, operation, records, timeline } from "../timeline/records.ts";
+import { BEGIN_MS, operation, records, timeline } from "../reports/timeline/records.ts";
 
 const BAN = '<constraints><rsc_location id="ban" rsc="app" node="node2" score="-INFINITY"/>';
 

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { logLine } from "../timeline/records.ts";
+import { logLine } from "../reports/timeline/records.ts";
 
 const root = mkdtempSync(join(tmpdir(), "muster-zone-"));
 afterAll(() => rmSync(root, { recursive: true }));

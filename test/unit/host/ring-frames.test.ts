@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { FrameReader, newFrame } from "../../../internal/host/clients/ring-frames.ts";
 import { SocketQueue } from "../../../internal/host/sockets/socket-queue.ts";
-import { SeededRandom } from "../../simulator/random.ts";
+import { SeededRandom } from "../../simulator/world/random.ts";
 
 test("frames come out whole whatever chunks they travel in, also when the reader was stopped", () => {
   const random = new SeededRandom(11);

@@ -1,9 +1,0 @@
-/**
- * Blocked operations, maintenance and moves: `bun test/sim/blocked-stops.ts [SEEDS [FIRST SEED]]`.
- * With 0 seeds it plays the first and prints its log. The exit code is 3 when a check failed.
- */
-import { simulateBlockedStops } from "../simulator/remote/blocked-stops.ts";
-import { playSeeds } from "./seeds.ts";
-
-const ROUNDS = 3;
-playSeeds((seed) => simulateBlockedStops(seed, ROUNDS));
