@@ -13,7 +13,7 @@ import { LAB_DIR } from "../lab/machines.ts";
 import { inTurn, RECORD, readPasses, recordRun, rotationTable } from "./rotation.ts";
 import { ROTATION } from "./rotation-steps.ts";
 import { endSteps, runStep } from "./run-steps.ts";
-import { BUILD, GATE, type Step } from "./steps.ts";
+import { BUILD, GATE, PREPARE, type Step } from "./steps.ts";
 
 process.chdir(join(import.meta.dir, "../.."));
 const { values, positionals: names } = parseArgs({
@@ -31,6 +31,7 @@ if (isRotating && !(Number(values.rotate) > 0)) {
 }
 const usual = isRotating ? ROTATION : GATE.flat(2);
 const chosen = names.length > 0 ? choose([BUILD, ...GATE.flat(2), ...ROTATION], names) : usual;
+const first = GATE.flat(2).some((step) => chosen.includes(step)) ? [BUILD, PREPARE] : [BUILD];
 const minutes = (sinceMs = 0): number => Math.ceil((performance.now() - sinceMs) / 60_000);
 /** The rotation's record changes while the steps run, and is committed afterwards. */
 const state = async (): Promise<string> =>
@@ -67,12 +68,12 @@ process.on("exit", endSteps);
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 await requireCommit();
 for (const missing of new Set(
-  [BUILD, ...chosen].flatMap(({ needs = [] }) => needs.flatMap((need) => need() ?? [])),
+  [...first, ...chosen].flatMap(({ needs = [] }) => needs.flatMap((need) => need() ?? [])),
 ))
   console.error(`This run will fail: ${missing}`);
 await $`npm run --silent build`.quiet();
 console.log(`| step | on ${commit.slice(0, 8)} |\n|---|---|`);
-await runInTurn([BUILD]);
+await runInTurn(first);
 if (!process.exitCode) {
   const isChosen = (step: Step): boolean => chosen.includes(step);
   for (const queues of GATE)

@@ -56,13 +56,19 @@ export const PACKAGED = '"$STEP_FOLDER"/dist';
 /** Without compression, because the machines install it many times. */
 export const PACKAGE = '"$STEP_FOLDER"/muster.deb';
 
-/** Comes before all other steps, so that no two of them build the same thing at once. */
+/** Comes before all other steps. */
 export const BUILD: Step = {
   name: "build",
   command: `MUSTER_DIST=${PACKAGED} packaging/build --native
     plain=$(bun -e 'console.log(await require("./test/upgrade/packages.ts").unpacked(process.argv[1]))' ${PACKAGED}/packages/muster_*.deb)
-    cp "$plain" ${PACKAGE}
-    root=${ORIGINALS_ROOT}; for name in local reference remote; do test/lab/machines/lab rootfs $name; done
+    cp "$plain" ${PACKAGE}`,
+  needs: programs("rpmbuild"),
+};
+
+/** Comes before the gate, so that no two of its queues build the same thing at once. The rotation builds what it needs. */
+export const PREPARE: Step = {
+  name: "roots-and-releases",
+  command: `root=${ORIGINALS_ROOT}; for name in local reference remote; do test/lab/machines/lab rootfs $name; done
     ${VERSIONS.map((version) => `test -d ${released(version)}/packages`).join("\n")}`,
   needs: [unusable, ...programs("rpmbuild")],
 };
