@@ -1,9 +1,9 @@
 /** Outages with real fence agents: fence_ipmilan against simulated boards, and fence_sbd. For table.ts. */
 import { join } from "node:path";
-import { LAB, lab, must, on, Probe, peek, until } from "../lab/machines.ts";
-import { withPackages } from "../lab/more-packages.ts";
-import { addHardware, DISKS, removeHardware, WATCHDOG } from "../lab/sbd/hardware.ts";
-import { makeMachines, VIP } from "../lab/services.ts";
+import { LAB, lab, must, on, Probe, peek, until } from "../lab/harness/machines.ts";
+import { withPackages } from "../lab/harness/more-packages.ts";
+import { makeMachines, VIP } from "../lab/harness/services.ts";
+import { addHardware, DISKS, removeHardware, WATCHDOG } from "../lab/harness/watchdogs/hardware.ts";
 import { median } from "./median.ts";
 
 const RUNS = Number(process.env["RUNS"] ?? 3);

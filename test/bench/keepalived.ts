@@ -2,16 +2,16 @@
  * Debian's keepalived with a curl script, and the web examples on several clusters of `muster init`, under the same faults.
  * FAULTS and STACKS choose some of them by name.
  */
-import { install, lab, must, on } from "../lab/machines.ts";
-import { removeHardware } from "../lab/sbd/hardware.ts";
-import { makeMachines } from "../lab/services.ts";
+import { install, lab, must, on } from "../lab/harness/machines.ts";
+import { makeMachines } from "../lab/harness/services.ts";
+import { removeHardware } from "../lab/harness/watchdogs/hardware.ts";
 import {
   initByWatchdog,
   LOSSES,
   membersOf,
   recover,
   type Shape,
-} from "../lab/web-service/by-watchdog.ts";
+} from "../lab/harness/web-service/by-watchdog.ts";
 import {
   CHECK,
   Client,
@@ -23,7 +23,7 @@ import {
   NODES,
   nowS,
   rootWithKeepalived,
-} from "../lab/web-service/site.ts";
+} from "../lab/harness/web-service/site.ts";
 import { median } from "./median.ts";
 
 /** By default, a single copy that hangs is stopped after a minute, and systemd waits 90 s for its end. */

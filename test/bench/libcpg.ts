@@ -10,7 +10,7 @@
 import { copyFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
-import { Nodes, requireCorosync, type Stack, until } from "../lab/libraries/nodes.ts";
+import { Nodes, requireCorosync, type Stack, until } from "../lab/ring/libraries/nodes.ts";
 
 const [seconds = "3", cpgload] = process.argv.slice(2);
 const SIZES = [100, 1024, 8192];

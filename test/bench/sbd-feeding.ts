@@ -6,7 +6,7 @@
 import { openSync, readFileSync, readSync } from "node:fs";
 import { loadavg } from "node:os";
 import { $ } from "bun";
-import { ensure } from "../lab/checks.ts";
+import { ensure } from "../lab/harness/checks.ts";
 
 const [muster = "", seconds = "600"] = process.argv.slice(2);
 const FIFO = "/run/watchdog";

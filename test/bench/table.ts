@@ -10,7 +10,7 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
-import { LAB, lab, quickPackage, unusable } from "../lab/machines.ts";
+import { LAB, lab, quickPackage, unusable } from "../lab/harness/machines.ts";
 import { ipmiOutages, sbdOutages } from "./fence-devices.ts";
 import { besideKeepalived, isChosen } from "./keepalived.ts";
 import { median as medianOf } from "./median.ts";

@@ -1,10 +1,10 @@
 /** The outage when a node of `muster init`'s clusters loses power, and that of the originals with sbd and the same watchdog. For table.ts. */
-import { lab, must } from "../lab/machines.ts";
-import { withPackages } from "../lab/more-packages.ts";
-import { addHardware, removeHardware, WATCHDOG } from "../lab/sbd/hardware.ts";
-import { ORIGINAL_IN_A_CONTAINER } from "../lab/sbd/original.ts";
-import { initProven } from "../lab/sbd/proven.ts";
-import { makeMachines } from "../lab/services.ts";
+import { lab, must } from "../lab/harness/machines.ts";
+import { withPackages } from "../lab/harness/more-packages.ts";
+import { makeMachines } from "../lab/harness/services.ts";
+import { addHardware, removeHardware, WATCHDOG } from "../lab/harness/watchdogs/hardware.ts";
+import { ORIGINAL_IN_A_CONTAINER } from "../lab/harness/watchdogs/original.ts";
+import { initProven } from "../lab/harness/watchdogs/proven.ts";
 import { outage, startWithAddress } from "./fence-devices.ts";
 
 /** The original's sbd wants the quorum device to decide within the watchdog's timeout. */

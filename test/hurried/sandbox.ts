@@ -1,6 +1,6 @@
 /**
  * The hurried administrator in a sandbox: `bun test/hurried/sandbox.ts SEED COUNT [NET [CONDITION...]]`. MUSTER_BINARY
- * names another release to try. `test/lab/daily.ts` runs the same on machines.
+ * names another release to try. `test/lab/administration/daily.ts` runs the same on machines.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

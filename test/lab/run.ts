@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { quickPackage, unusable } from "./machines.ts";
+import { quickPackage, unusable } from "./harness/machines.ts";
 
 /** The table of variables is left out, since their names are in capitals. */
 const programs = [
@@ -13,7 +13,7 @@ const programs = [
   ),
 ].flatMap(([, files, about]) =>
   [...files!.matchAll(/`([^` ]+)[^`]*`/g)].map(([, file]) => ({
-    name: file!.replace(/^\.\.\/\w+\/|\.(ts|sh)$/g, ""),
+    name: file!.replace(/^(\.\.\/\w+|(?!platforms)\w+)\/|\.(ts|sh)$/g, ""),
     path: join(import.meta.dir, file!),
     about: about!.replaceAll("`", ""),
   })),

@@ -1,4 +1,4 @@
-/** `machine-pictures.ts ADDRESS FOLDER`: the README's picture and some views, from a node of the lab. `test/lab/availability.ts` runs it. */
+/** `machine-pictures.ts ADDRESS FOLDER`: the README's picture and some views, from a node of the lab. `test/lab/reports/availability.ts` runs it. */
 import { join } from "node:path";
 import { launchChromium } from "../harness/browser.ts";
 

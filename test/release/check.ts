@@ -8,8 +8,8 @@
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { $ } from "bun";
-import { choose } from "../lab/checks.ts";
-import { LAB_DIR } from "../lab/machines.ts";
+import { choose } from "../lab/harness/checks.ts";
+import { LAB_DIR } from "../lab/harness/machines.ts";
 import { inTurn, RECORD, readPasses, recordRun, rotationTable } from "./rotation.ts";
 import { ROTATION } from "./rotation-steps.ts";
 import { endSteps, runStep } from "./run-steps.ts";

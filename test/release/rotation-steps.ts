@@ -109,20 +109,20 @@ const BESIDE_ORIGINALS: Step[] = [
   ),
   byItself(
     "crmsh",
-    `env -u LAB_DEB bun test/lab/crmsh.ts reference
-    LAB_DEB=${ALL_DEBS} bun test/lab/crmsh.ts local; bun test/lab/crmsh.ts --table`,
+    `env -u LAB_DEB bun test/lab/originals/crmsh.ts reference
+    LAB_DEB=${ALL_DEBS} bun test/lab/originals/crmsh.ts local; bun test/lab/originals/crmsh.ts --table`,
   ),
   fromOutside(
     byItself(
       "ansible-role",
-      `LAB_DEB=${ALL_DEBS} test/lab/ansible-role.sh local 3 "$ANSIBLE_ROLE" twice cluster_basic@all`,
+      `LAB_DEB=${ALL_DEBS} test/lab/originals/ansible-role.sh local 3 "$ANSIBLE_ROLE" twice cluster_basic@all`,
     ),
     "ANSIBLE_ROLE",
   ),
 ];
 
 const OF_PACKAGES: Step[] = [
-  byItself("lint", `bun test/lab/lint.ts ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
+  byItself("lint", `bun test/lab/packages/lint.ts ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`),
   inLab("bare", "bare"),
   {
     name: "page-forms",
@@ -147,7 +147,7 @@ const UNDER_LOAD_OR_EMULATED: Step[] = [
     {
       name: "processors",
       command:
-        'export MUSTER_DIST="$STEP_FOLDER"/both; packaging/build; bun test/lab/processors.ts',
+        'export MUSTER_DIST="$STEP_FOLDER"/both; packaging/build; bun test/lab/packages/processors.ts',
       needs: programs("qemu-x86_64-static", "qemu-aarch64-static"),
     },
     "MUSTER_SHARED",

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { LAB, LAB_DIR } from "../lab/machines.ts";
+import { LAB, LAB_DIR } from "../lab/harness/machines.ts";
 import type { Step } from "./steps.ts";
 
 /** Our programs say SKIPPED, and the test runner counts what it has skipped. */

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { clusterOwner } from "../../internal/host/os/ownership.ts";
 import { POSTGRESQL_VERSION } from "../harness/postgresql.ts";
-import { unusable } from "../lab/machines.ts";
+import { unusable } from "../lab/harness/machines.ts";
 import { RELEASES } from "../upgrade/packages.ts";
 
 /** Gives null, or says what is missing. */
@@ -150,12 +150,12 @@ const OF_PACKAGES: Step[] = [
   inLab("mixed-versions", `rolling upgrade ${LAST_DEB}`),
   {
     name: "packages",
-    command: `RELEASED=${LAST_RELEASE}/packages bun test/lab/packages.ts ${PACKAGED}/packages`,
+    command: `RELEASED=${LAST_RELEASE}/packages bun test/lab/packages/packages.ts ${PACKAGED}/packages`,
     needs: [unusable],
   },
   {
     name: "install",
-    command: `test/lab/install.sh ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`,
+    command: `test/lab/packages/install.sh ${PACKAGED}/packages/muster{_*.deb,-[0-9]*.rpm}`,
     needs: [unusable],
   },
   inLab("takeover", "takeover"),

@@ -1,4 +1,4 @@
-/** The server for Corosync's libraries, behind a real ring. test/lab/libraries tries it with the real ones. */
+/** The server for Corosync's libraries, behind a real ring. test/lab/ring/libraries tries it with the real ones. */
 import { afterAll, afterEach, beforeAll, expect, test } from "bun:test";
 import { existsSync, readFileSync, truncateSync } from "node:fs";
 import { constants } from "node:os";

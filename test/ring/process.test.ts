@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "bun:test";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
-import { until } from "../lab/machines.ts";
+import { until } from "../lab/harness/machines.ts";
 import { Rings } from "./rings.ts";
 
 const LIMIT_S = 120;

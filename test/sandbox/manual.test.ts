@@ -1,4 +1,4 @@
-/** The guides' commands work and print what the guides show. test/lab/manual.ts runs those that need machines. */
+/** The guides' commands work and print what the guides show. test/lab/administration/manual.ts runs those that need machines. */
 import { afterAll, expect, setDefaultTimeout, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

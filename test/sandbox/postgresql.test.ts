@@ -1,6 +1,6 @@
 /**
  * ocf:muster:postgresql with real servers in a sandbox, step by step on one database. POSTGRESQL_BINDIR names the programs; by
- * default they are Debian's newest. test/lab/database-faults.ts and database-life.ts try it on machines.
+ * default they are Debian's newest. test/lab/databases/database-faults.ts and database-life.ts try it on machines.
  */
 import { afterAll, expect, test } from "bun:test";
 import {

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { $ } from "bun";
-import { LAB_DIR } from "../lab/machines.ts";
+import { LAB_DIR } from "../lab/harness/machines.ts";
 
 /** The commit of each release, the last one first. All that they stored must open in this version. */
 export const RELEASES = new Map([

@@ -1,7 +1,7 @@
 /** Every kind of file that a cluster stores: made by one version, then opened by another. */
-import { ensure } from "../lab/checks.ts";
-import { must, on, until } from "../lab/machines.ts";
-import { allOnline, rest, VIP } from "../lab/services.ts";
+import { ensure } from "../lab/harness/checks.ts";
+import { must, on, until } from "../lab/harness/machines.ts";
+import { allOnline, rest, VIP } from "../lab/harness/services.ts";
 
 /** Files that never change by themselves. */
 const LASTING =

@@ -4,10 +4,10 @@
  * Usage: [RELEASE=0.1.0 | LAB_DEB=RELEASED.deb] [NEW_DEB=PACKAGE.deb] bun run test/upgrade/upgrade.ts local [CHECK …]
  */
 
-import { type Cluster, ensure, runChecks } from "../lab/checks.ts";
-import { lab, must, on, Probe, until, unusable } from "../lab/machines.ts";
-import { withPackages } from "../lab/more-packages.ts";
-import { allOnline, holderOf, rest, VIP } from "../lab/services.ts";
+import { type Cluster, ensure, runChecks } from "../lab/harness/checks.ts";
+import { lab, must, on, Probe, until, unusable } from "../lab/harness/machines.ts";
+import { withPackages } from "../lab/harness/more-packages.ts";
+import { allOnline, holderOf, rest, VIP } from "../lab/harness/services.ts";
 import { newPackage, releasedPackage, unpacked } from "./packages.ts";
 import { ensureAllOpens, ensureGroundsHold, store } from "./stored.ts";
 

@@ -4,8 +4,8 @@ here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 top=$(readlink -f "$here/../../..")
 dist=$(realpath -m "${MUSTER_DIST:-$top/dist}")
 PATH=$top/node_modules/.bin:$PATH
-# shellcheck source=test/lab/machines.sh
-. "$here/../machines.sh" "$(echo "$dist"/packages/muster_*.deb)" "${LAB_ID:-${0##*/}}"
+# shellcheck source=test/lab/harness/machines.sh
+. "$here/../harness/machines.sh" "$(echo "$dist"/packages/muster_*.deb)" "${LAB_ID:-${0##*/}}"
 unset LAB_DEB
 work=$(mktemp -d /var/tmp/muster-platforms.XXXXXX)
 trap '"$lab" down >/dev/null 2>&1 || true; rm -rf "$scratch" "$work"' EXIT

@@ -95,7 +95,7 @@ test("every program of the lab is in the table of its README, and is a step", ()
   const commands = steps.map(({ command }) => `${command} `).join("");
   const isStep = (file: string): boolean =>
     commands.includes(`test/lab/${file} `) ||
-    commands.includes(`lab -- ${file.replace(/^\.\.\/\w+\/|\.(ts|sh)$/g, "")} `);
+    commands.includes(`lab -- ${file.replace(/^(\.\.\/\w+|(?!platforms)\w+)\/|\.(ts|sh)$/g, "")} `);
   expect(listed.filter((file) => !isStep(file))).toEqual([]);
 });
 

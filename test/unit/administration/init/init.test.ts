@@ -1,4 +1,4 @@
-/** The decisions of `muster init`, and the files of `muster example`. test/lab/init.ts tries both on machines. */
+/** The decisions of `muster init`, and the files of `muster example`. test/lab/administration/init.ts tries both on machines. */
 
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";

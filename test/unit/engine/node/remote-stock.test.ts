@@ -1,4 +1,4 @@
-/** A cluster node that takes the daemon for Pacemaker's. The real one is met in test/lab/remotes.ts. */
+/** A cluster node that takes the daemon for Pacemaker's. The real one is met in test/lab/remotes/remotes.ts. */
 import { expect, test } from "bun:test";
 import { agentEnvironment } from "../../../../internal/engine/executor/mod.ts";
 import type { LocalCommand } from "../../../../internal/engine/node/mod.ts";
