@@ -22,6 +22,7 @@ import {
 import { RING_REQUESTS } from "../internal/host/ring-daemon/requests.ts";
 import { findingLists } from "./checks.ts";
 import { COMMAND_PARTS } from "./command-reference.ts";
+import { programTable } from "./lab/programs.ts";
 
 const root = join(import.meta.dir, "..");
 export const MANUAL = join(root, "packaging/docs");
@@ -131,6 +132,7 @@ export function generatedParts(): Record<string, string> {
     ),
     ...COMMAND_PARTS,
     findings: findingLists(),
+    lab: programTable(),
     limits: limitTables(),
     corrections: correctionLists(),
     pcsd: byRight("routes", rightsOf(pcsdRoutes)),
@@ -157,7 +159,9 @@ export function generatedPages(): [path: string, text: string][] {
   };
   return readdirSync(MANUAL)
     .filter((name) => name.endsWith(".md"))
-    .map((name) => [join(MANUAL, name), readFileSync(join(MANUAL, name), "utf8")] as const)
+    .map((name) => join(MANUAL, name))
+    .concat(join(root, "test/lab/README.md"))
+    .map((path) => [path, readFileSync(path, "utf8")] as const)
     .filter(([, text]) => text.includes("<!-- generated: "))
     .map(([path, text]): [string, string] => [path, text.replace(marked, renew)])
     .concat([withGalera("openstack.yaml")]);

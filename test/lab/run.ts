@@ -1,23 +1,11 @@
 /**
- * `npm run lab` lists the checks on machines, from the table in README.md.
+ * `npm run lab` lists the checks on machines, from the table in programs.ts.
  * `npm run lab -- NAME [ARGUMENT…]` runs one, with a package built from this tree unless LAB_DEB names one.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { quickPackage, unusable } from "./harness/machines.ts";
-
-/** The table of variables is left out, since their names are in capitals. */
-const programs = [
-  ...readFileSync(join(import.meta.dir, "README.md"), "utf8").matchAll(
-    /^\| (`[^A-Z].*?) \| (.*) \|$/gm,
-  ),
-].flatMap(([, files, about]) =>
-  [...files!.matchAll(/`([^` ]+)[^`]*`/g)].map(([, file]) => ({
-    name: file!.replace(/^(\.\.\/\w+|(?!platforms)\w+)\/|\.(ts|sh)$/g, ""),
-    path: join(import.meta.dir, file!),
-    about: about!.replaceAll("`", ""),
-  })),
-);
+import { nameOf, PROGRAMS } from "./programs.ts";
 
 function fail(text: string): never {
   console.error(text);
@@ -29,12 +17,14 @@ if (wanted === undefined || wanted === "--help") {
   console.log(
     "Usage: npm run lab -- NAME [STACK [CHECK…]]\nThe stack is 'local' (muster) or 'reference' (the originals).\n",
   );
-  for (const { name, about } of programs) console.log(`  ${name.padEnd(27)} ${about}`);
+  for (const program of PROGRAMS)
+    console.log(`  ${nameOf(program).padEnd(27)} ${program.about.replaceAll("`", "")}`);
   process.exit(0);
 }
-const { path } =
-  programs.find(({ name }) => name === wanted.replace(/\.(ts|sh)$/, "")) ??
+const { file } =
+  PROGRAMS.find((program) => nameOf(program) === wanted.replace(/\.(ts|sh)$/, "")) ??
   fail(`No check is called '${wanted}'. 'npm run lab' lists them.`);
+const path = join(import.meta.dir, file);
 const missing = unusable();
 if (missing !== null) fail(missing);
 const source = readFileSync(path, "utf8");

@@ -11,9 +11,9 @@ import { $ } from "bun";
 import { choose } from "../lab/harness/checks.ts";
 import { LAB_DIR } from "../lab/harness/machines.ts";
 import { inTurn, RECORD, readPasses, recordRun, rotationTable } from "./rotation.ts";
-import { ROTATION } from "./rotation-steps.ts";
 import { endSteps, runStep } from "./run-steps.ts";
-import { BUILD, GATE, PREPARE, type Step } from "./steps.ts";
+import type { Step } from "./step.ts";
+import { BUILD, GATE, PREPARE, ROTATION } from "./steps.ts";
 
 process.chdir(join(import.meta.dir, "../.."));
 const { values, positionals: names } = parseArgs({

@@ -1,6 +1,6 @@
 /** The slow steps take turns. rotation.json records the commit on which each of them has last passed, and a failure since. */
 import { readFileSync, writeFileSync } from "node:fs";
-import type { Step } from "./steps.ts";
+import type { Step } from "./step.ts";
 
 export const RECORD = "test/release/rotation.json";
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LAB, LAB_DIR } from "../lab/harness/machines.ts";
-import type { Step } from "./steps.ts";
+import type { Step } from "./step.ts";
 
 /** Our programs say SKIPPED, and the test runner counts what it has skipped. */
 const SKIP = /\bSKIPPED\b|^ *[1-9]\d* skip$/m;

@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from "bun:test";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
+import { PROGRAMS } from "../../lab/programs.ts";
 import { inTurn, readPasses, rotationTable, withRun } from "../../release/rotation.ts";
-import { ROTATION } from "../../release/rotation-steps.ts";
 import { runStep } from "../../release/run-steps.ts";
-import { GATE } from "../../release/steps.ts";
+import { GATE, ROTATION } from "../../release/steps.ts";
 
 const folder = mkdtempSync(`${tmpdir()}/muster-test-`);
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -81,22 +81,17 @@ test("the rotation's record names only its steps", () => {
 
 const steps = [...GATE.flat(2), ...ROTATION];
 
-test("every program of the lab is in the table of its README, and is a step", () => {
+test("every program of the lab is in its table, and has a step", () => {
   const cwd = `${import.meta.dir}/../../lab`;
-  const read = (path: string): string => readFileSync(`${cwd}/${path}`, "utf8");
-  const listed = [...read("README.md").matchAll(/^\| (`[^A-Z].*?) \| /gm)].flatMap(([, cell]) =>
-    [...cell!.matchAll(/`([^` ]+)[^`]*`/g)].map(([, file]) => file!),
-  );
-  const files = [...new Bun.Glob("*.{ts,sh}").scanSync({ cwd })];
-  const parts = ["run.ts", "machines.sh", "ring-order.ts"];
   const isProgram = (file: string): boolean =>
-    !parts.includes(file) && !/^export /m.test(file.endsWith(".sh") ? "" : read(file));
-  expect(files.filter((file) => isProgram(file) && !listed.includes(file))).toEqual([]);
-  const commands = steps.map(({ command }) => `${command} `).join("");
-  const isStep = (file: string): boolean =>
-    commands.includes(`test/lab/${file} `) ||
-    commands.includes(`lab -- ${file.replace(/^(\.\.\/\w+|(?!platforms)\w+)\/|\.(ts|sh)$/g, "")} `);
-  expect(listed.filter((file) => !isStep(file))).toEqual([]);
+    !file.startsWith("harness/") &&
+    (file.endsWith(".sh") || !/^export /m.test(readFileSync(`${cwd}/${file}`, "utf8")));
+  const found = [...new Bun.Glob("*/*.{ts,sh}").scanSync({ cwd })].filter(
+    (file) => isProgram(file) && file !== "platforms/common.sh",
+  );
+  const listed = PROGRAMS.filter(({ runs }) => runs.length > 0).map(({ file }) => file);
+  expect(listed).toEqual(expect.arrayContaining(found));
+  expect(listed.filter((file) => !existsSync(`${cwd}/${file}`))).toEqual([]);
 });
 
 test("the steps have names of their own, and bash can read their commands", () => {
