@@ -197,7 +197,8 @@ export class PeerViews {
         world.isPromoted(peer, resource),
       ];
       const isTrue = view.running.has(peer) === runs && view.promoted.has(peer) === leads;
-      if (peer === node || isTrue) continue;
+      // The death of an instance is news only once a monitor has found it, and a stop follows.
+      if (peer === node || isTrue || world.diedOn(peer).includes(resource)) continue;
       const belief = view.promoted.has(peer)
         ? "promoted"
         : view.running.has(peer)

@@ -144,8 +144,8 @@ export class ResetWatch {
         this.#unawareMs.set(machine, queue.nowMs);
       const wasQuorateMs = this.#quorateMs.get(machine) ?? Infinity;
       if (engine?.quorum?.quorate && !ring.forming) this.#quorateMs.set(machine, queue.nowMs);
-      // No lease and watchdog together are shorter than this.
-      else if (queue.nowMs - wasQuorateMs > watchdogMs!) machine.outlivedResets += 1;
+      // No lease and watchdog together are shorter than this. The node may have forgotten since the last look.
+      if (queue.nowMs - wasQuorateMs > watchdogMs!) machine.outlivedResets += 1;
     }
   }
 
