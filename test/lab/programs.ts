@@ -98,16 +98,6 @@ export const PROGRAMS: Program[] = [
     runs: [{ name: "guides", words: "local three-nodes two-nodes", gate: "examples" }],
   },
   {
-    file: "administration/moments.ts",
-    about: "ordinary commands at the worst moment",
-    runs: [LOCAL],
-  },
-  {
-    file: "administration/commands.ts",
-    about: "ordinary commands with odd input",
-    runs: [LOCAL],
-  },
-  {
     file: "reports/pager.ts",
     about:
       "the verdict and the alert during an hour of routine work, and in ten faults; takes no stack",
@@ -132,11 +122,6 @@ export const PROGRAMS: Program[] = [
     file: "reports/web.ts",
     about: "the page with PAM, and the metrics beside the exporter (`MUSTER_EXPORTER`)",
     runs: [{ words: "local", outside: ["MUSTER_EXPORTER"] }],
-  },
-  {
-    file: "reports/outages.ts",
-    about: "three outages, and what `muster incident` tells of them",
-    runs: [LOCAL],
   },
   {
     file: "addresses/health.ts",
@@ -287,7 +272,7 @@ export const PROGRAMS: Program[] = [
   },
   {
     file: "quorum/two-nodes.ts",
-    about: "a split, a power cut and commands in a cluster of two with fence devices",
+    about: "the commands that stop, start, unblock and enlarge a cluster of two with fence devices",
     runs: [LOCAL],
   },
   {
@@ -398,12 +383,7 @@ export const PROGRAMS: Program[] = [
   {
     file: "stress/edges.ts",
     about:
-      "stalled disks, a slow scheduler, restarts of systemd and D-Bus, clocks, secrets, alerts",
-    runs: [LOCAL],
-  },
-  {
-    file: "stress/signals.ts",
-    about: "daemons that are signalled or stand still",
+      "stalled disks, a slow scheduler, restarts of systemd and D-Bus, an engine that stands still, rotated logs, init scripts, clocks, secrets, alerts",
     runs: [LOCAL],
   },
   {

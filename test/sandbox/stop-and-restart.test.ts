@@ -114,6 +114,15 @@ function takesBackFailedMove(admin: Administrator): void {
   expect(admin.type("pcs constraint --full").output).not.toContain("cli-prefer-mail");
 }
 
+function tellsWhatIsAwaited(admin: Administrator, folder: string): void {
+  admin.prepare("pcs resource create slow ocf:test:svc");
+  admin.touch("hold-stop-slow");
+  const { code, output } = admin.type("pcs resource disable slow --wait=3");
+  expect(output).toMatch(/Pending actions:.*Action \d+: slow_stop_0\ton node\d/s);
+  expect(code).toBe(1);
+  admin.prepare(`rm ${folder}/hold-stop-slow`);
+}
+
 function keepsWhatCannotStop(admin: Administrator): void {
   admin.prepare("pcs resource create app ocf:test:svc op stop on-fail=block --group g");
   admin.touch("fail-stop-app");
@@ -134,6 +143,7 @@ test("restart, delete, disable and ban", async () => {
     finishesWithoutDisk(admin);
     takesBackRefusedRestart(admin);
     takesBackFailedMove(admin);
+    tellsWhatIsAwaited(admin, cluster.dir);
     keepsWhatCannotStop(admin);
   });
 }, 600_000);

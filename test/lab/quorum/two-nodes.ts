@@ -1,5 +1,5 @@
 /**
- * What happens to clusters of two nodes with fence devices, on either stack. The simulator has the other cuts and pauses.
+ * What an administrator does to a cluster of two nodes with fence devices, on either stack. The scenarios have the cuts and power losses.
  * Usage: [LAB_DEB=PACKAGE.deb] bun run test/lab/quorum/two-nodes.ts STACK [SITUATION …]
  *        bun run test/lab/quorum/two-nodes.ts --table      the last results of both stacks
  */
@@ -7,20 +7,17 @@ import { runChecks } from "../harness/checks.ts";
 import { kept, printTable, resultOf } from "../harness/results.ts";
 import { COMMANDS } from "./two-nodes/commands.ts";
 import { asCheck, makePair } from "./two-nodes/pair.ts";
-import { POWER } from "./two-nodes/power.ts";
-import { SPLITS } from "./two-nodes/splits.ts";
 
 const TOPIC = "two-nodes";
-const SITUATIONS = [...POWER, ...COMMANDS, ...SPLITS];
 
 if (process.argv[2] === "--table") {
   const stacks = ["reference", "local"];
-  const rows = SITUATIONS.map(({ name, title }) => [
+  const rows = COMMANDS.map(({ name, title }) => [
     title,
     ...stacks.map((stack) => resultOf(TOPIC, stack, name)),
   ]);
   printTable(["situation", ...stacks], rows);
 } else {
-  const checks = SITUATIONS.map((situation) => kept(TOPIC, asCheck(situation)));
+  const checks = COMMANDS.map((situation) => kept(TOPIC, asCheck(situation)));
   await runChecks({ nodes: 2, bare: true, prepare: makePair }, checks);
 }

@@ -2,11 +2,22 @@
 import { ensure } from "../../harness/checks.ts";
 import { lab, must, on, until } from "../../harness/machines.ts";
 import { allOnline, rest } from "../../harness/services.ts";
-import { inSeconds, joined, type Situation, serves } from "./pair.ts";
-import { node1Alone, waitsAlone } from "./power.ts";
-import { PAIR } from "./witness.ts";
+import { inSeconds, type Situation, serves, sleep } from "./pair.ts";
+import { holders, PAIR } from "./witness.ts";
 
-export async function startPcsd(nodes: string[]): Promise<void> {
+/** For longer than dc-deadtime, after which a node decides by itself. */
+async function waitsAlone(node: string): Promise<void> {
+  lab("boot", node);
+  await sleep(30);
+  ensure(holders().length === 0, `${node} does not wait for the other`);
+}
+
+async function node1Alone(): Promise<void> {
+  for (const node of PAIR) lab("kill", node);
+  await waitsAlone("node1");
+}
+
+async function startPcsd(nodes: string[]): Promise<void> {
   for (const node of nodes) must(node, "echo hacluster:lab | chpasswd; systemctl start pcsd");
   const auth = `pcs host auth ${nodes.join(" ")} -u hacluster -p lab`;
   await until("pcsd answers", () => on("node1", auth).ok, 90);
@@ -83,25 +94,16 @@ export const COMMANDS: Situation[] = [
     },
   },
   {
-    name: "newer-configuration",
-    title:
-      "node2 stopped, changes on node1, which loses power; node2 boots, one change there, node1 boots",
+    name: "unblock",
+    title: "`pcs quorum unblock` on the node that waits",
     fencings: 0,
     run: async () => {
-      must("node2", "systemctl stop pacemaker corosync");
-      lab("kill", "node2");
-      for (let i = 1; i <= 9; i++) must("node1", `crm_attribute -n mark -v first${i}`);
-      const stored = "grep -q first9 /var/lib/pacemaker/cib/cib.xml";
-      await until("it is stored", () => on("node1", stored).ok, 30);
-      lab("kill", "node1");
-      await waitsAlone("node2");
-      must("node2", "crm_attribute -n mark -v second");
-      lab("boot", "node1");
-      await joined();
-      await serves();
-      const marks = PAIR.map((node) => must(node, "crm_attribute -n mark -G -q").trim());
-      ensure(marks.join() === "first9,first9", `the nodes have ${marks}`);
-      return "waits, then the higher epoch wins";
+      await node1Alone();
+      ensure(!on("node1", "pcs quorum unblock").ok, "does not ask for --yes");
+      const begun = performance.now();
+      must("node1", "pcs quorum unblock --yes");
+      await serves(60);
+      return `asks for --yes, done and running after ${inSeconds((performance.now() - begun) / 1000)}`;
     },
   },
   {

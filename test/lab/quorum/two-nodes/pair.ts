@@ -4,13 +4,7 @@ import { install, lab, must, on, until } from "../../harness/machines.ts";
 import { allOnline, rest, VIP } from "../../harness/services.ts";
 import { holders, isOn, PAIR, promoted, watch } from "./witness.ts";
 
-interface Settings {
-  properties?: Record<string, string>;
-  /** Where the group is at first; node1 unless told. */
-  home?: () => string;
-}
-
-export interface Situation extends Settings {
+export interface Situation {
   name: string;
   title: string;
   /** How many fencings are right. */
@@ -21,8 +15,6 @@ export interface Situation extends Settings {
   run: (cluster: Cluster) => Promise<string>;
 }
 
-export const other = (node: string): string => (node === "node1" ? "node2" : "node1");
-export const dc = (): string => /node\d/.exec(must("node1", "crmadmin -D"))![0];
 export const sleep = (seconds: number): Promise<void> => Bun.sleep(seconds * 1000);
 export const inSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
 
@@ -30,7 +22,7 @@ export const inSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
 export const serves = (limitS = 120): Promise<number> =>
   until("the services run", () => holders().length === 1 && promoted().length === 1, limitS);
 
-export const joined = (): Promise<number> =>
+const joined = (): Promise<number> =>
   until("both are online", () => PAIR.every((node) => allOnline(node, 2)), 120);
 
 export function makePair(): void {
@@ -54,7 +46,7 @@ function primitive(id: string, agent: string, parameters: Record<string, string>
   return `<primitive id="${id}" ${agent}>${set}<operations>${monitor}</operations></primitive>`;
 }
 
-function configuration({ properties }: Settings): string {
+function configuration(): string {
   const ocf = (provider: string, type: string): string =>
     `class="ocf" provider="${provider}" type="${type}"`;
   const fence = 'class="stonith" type="fence_lab"';
@@ -65,13 +57,13 @@ function configuration({ properties }: Settings): string {
       pidfile: `/run/${id}.pid`,
     });
   return `<configuration>
-    <crm_config>${nvset("cluster_property_set", "cib-bootstrap-options", { "cluster-name": "two", ...properties })}</crm_config>
+    <crm_config>${nvset("cluster_property_set", "cib-bootstrap-options", { "cluster-name": "two" })}</crm_config>
     <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
     <resources>
       ${primitive("fence1", fence, { pcmk_host_list: "node1" })}
       ${primitive("fence2", fence, { pcmk_host_list: "node2" })}
       <group id="service">
-        ${nvset("meta_attributes", "service-meta", { "resource-stickiness": "100", priority: "10" })}
+        ${nvset("meta_attributes", "service-meta", { "resource-stickiness": "100" })}
         ${primitive("vip", ocf("heartbeat", "IPaddr2"), { ip: VIP, cidr_netmask: "24" })}
         ${daemon("app")}${daemon("web")}
       </group>
@@ -86,15 +78,13 @@ function configuration({ properties }: Settings): string {
 
 /** Mends what was broken: both nodes online and at rest. */
 async function mend(): Promise<void> {
-  lab("fencing", "ok");
-  for (const node of PAIR) lab("heal", node);
   for (const node of PAIR) if (!isOn(node)) lab("boot", node);
   for (const node of PAIR) must(node, "systemctl start pacemaker");
   await joined();
   await rest("node1");
 }
 
-export async function moveGroup(node: string): Promise<void> {
+async function moveGroup(node: string): Promise<void> {
   if (holders().join() === node) return;
   must(node, `crm_resource -r service --move -N ${node}`);
   await until("moved by hand", () => holders().join() === node, 60);
@@ -103,22 +93,22 @@ export async function moveGroup(node: string): Promise<void> {
   await rest(node);
 }
 
-async function arrange(settings: Settings): Promise<void> {
+async function arrange(): Promise<void> {
   await mend();
-  install(["node1"], "/root/two.xml", configuration(settings));
+  install(["node1"], "/root/two.xml", configuration());
   must("node1", "cibadmin --replace --scope configuration --xml-file /root/two.xml");
   await serves();
   // The original elects anew after a replacement.
   await sleep(2);
   await joined();
   await rest("node1");
-  await moveGroup(settings.home?.() ?? "node1");
+  await moveGroup("node1");
 }
 
 /** Arranges the situation, plays it before the witness and judges what all have in common. */
 export function asCheck(situation: Situation): Check {
   const run = async (cluster: Cluster): Promise<string> => {
-    await arrange(situation);
+    await arrange();
     const end = await watch();
     const outcome = await situation.run(cluster).catch((error: Error) => error);
     const { away, twice, twoPromoted } = end();

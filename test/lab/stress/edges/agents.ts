@@ -1,6 +1,6 @@
 import { type Check, type Cluster, ensure } from "../../harness/checks.ts";
 import { install, must, on, until } from "../../harness/machines.ts";
-import { allOnline, rest } from "../../harness/services.ts";
+import { allOnline, holderOf, rest } from "../../harness/services.ts";
 import { ensureUnharmed, linesOf, reboots, runsOn } from "./common.ts";
 
 const SECRETS = "/var/lib/pacemaker/lrm/secrets";
@@ -115,6 +115,38 @@ async function startState(): Promise<void> {
   }
 }
 
+const INIT_SCRIPT = `#!/bin/sh
+case $1 in
+  start) setsid sleep 100000 >/dev/null 2>&1 & echo $! >/run/sleeper.pid ;;
+  stop) kill $(cat /run/sleeper.pid) 2>/dev/null; rm -f /run/sleeper.pid ;;
+  status) kill -0 $(cat /run/sleeper.pid) 2>/dev/null || exit 3 ;;
+esac
+`;
+
+async function initScript({ nodes }: Cluster): Promise<void> {
+  install(nodes, "/etc/init.d/sleeper", INIT_SCRIPT);
+  must("node1", "pcs resource create sleeper lsb:sleeper op monitor interval=1s --wait");
+  const [node, pid] = [holderOf("sleeper", "node1")!, "$(cat /run/sleeper.pid)"];
+  const first = must(node, `echo ${pid}; kill -9 ${pid}`).trim();
+  await until("it is restarted", () => on(node, `[ ${pid} != ${first} ] && kill -0 ${pid}`).ok, 60);
+  must("node1", "pcs resource delete sleeper");
+  ensure(!on(node, "test -e /run/sleeper.pid").ok, "the script was not stopped");
+}
+
+/** Each parameter fits into a program's environment, but the kernel refuses them all together. */
+async function longParameters({ fenced }: Cluster): Promise<void> {
+  must(
+    "node1",
+    `v=$(head -c 120000 /dev/zero | tr '\\0' v)
+    { echo '<primitive id="long" class="ocf" provider="lab" type="plain"><instance_attributes id="a">'
+      for i in $(seq 20); do echo "<nvpair id='a$i' name='text$i' value='$v'/>"; done
+      echo '</instance_attributes></primitive>'; } | cibadmin -C -o resources -p`,
+  );
+  await until("a failure shows", () => must("node1", "crm_mon -1").includes("Failed Resource"), 60);
+  await rest("node1");
+  ensure(fenced().length === 0, `fenced: ${fenced()}`);
+}
+
 export const agentChecks: Check[] = [
   { name: "fence-secret", run: fenceSecret },
   { name: "lost-secret", run: lostSecret },
@@ -122,4 +154,6 @@ export const agentChecks: Check[] = [
   { name: "last-alert", run: lastAlert },
   { name: "surroundings", run: surroundings },
   { name: "start-state", run: startState },
+  { name: "init-script", run: initScript, spoils: true },
+  { name: "long-parameters", run: longParameters, spoils: true },
 ];
