@@ -1,5 +1,5 @@
 /** The manual's reference of muster's own commands, from their declarations. test/reference.ts writes it. */
-import { commands, ownCommands } from "../cmd/commands.ts";
+import { ownCommands } from "../cmd/commands.ts";
 import { DAILY_COMMANDS } from "../internal/administration/daily/mod.ts";
 import {
   type Form,
@@ -21,26 +21,36 @@ function prose(about: string | undefined): string[] {
   );
 }
 
-async function formPart(name: string, verb: string, form: Form): Promise<string[]> {
+async function itemsOf(form: Form): Promise<string[]> {
   const rows = optionRows(form.options);
   const usual = rows.filter(isCommon).map(([written]) => code(written));
   const keys = (await keysOf(form)).map(code).join(", ");
-  const items = [
+  return [
     ...rows.filter((row) => !isCommon(row)).map(([written, about]) => `${code(written)}: ${about}`),
     ...(usual.length > 0 ? [`Common options: ${usual.join(", ")}`] : []),
     ...(keys === "" ? [] : [`${form.document ? "Its own JSON has" : "Its JSON adds"} ${keys}`]),
   ];
-  return [
+}
+
+const list = (items: string[]): string => items.map((item) => `* ${item}`).join("\n");
+
+/** What all forms of a command have in common is said once, after them. */
+async function formParts(name: string, forms: [string, Form][]): Promise<string[]> {
+  const items = await Promise.all(forms.map(([, form]) => itemsOf(form)));
+  const isShared = (item: string): boolean => items.every((own) => own.includes(item));
+  const shared = forms.length > 1 ? items[0]!.filter(isShared) : [];
+  const parts = forms.flatMap(([verb, form], at) => [
     `**${code(synopsisOf(name, verb, form))}**`,
     ...prose(form.about),
-    items.map((item) => `* ${item}`).join("\n"),
-  ];
+    list(items[at]!.filter((item) => !shared.includes(item))),
+  ]);
+  return shared.length > 0 ? [...parts, "For each of these:", list(shared)] : parts;
 }
 
 async function commandParts(): Promise<string> {
   const blocks: string[] = [];
   for (const [name, declared] of await ownCommands()) {
-    blocks.push(`### muster ${name}`, `It ${commands[name]!.summary}.`, ...prose(declared.about));
+    blocks.push(`### muster ${name}`, ...prose(declared.about));
     if (name !== "move" && Object.hasOwn(DAILY_COMMANDS, name)) {
       const [form] = Object.values(declared.forms);
       const own = optionRows(form!.options).filter(([written]) => written === "--all");
@@ -51,8 +61,7 @@ async function commandParts(): Promise<string> {
       );
       continue;
     }
-    for (const [verb, form] of visibleForms(declared))
-      blocks.push(...(await formPart(name, verb, form)));
+    blocks.push(...(await formParts(name, visibleForms(declared))));
     const codes = Object.entries(declared.exitCodes).map(
       ([number, text]) => `**${number}** ${text}`,
     );
