@@ -97,7 +97,6 @@ export const GATE: Step[][][] = [
 const SIMULATIONS: Step[] = [
   ...Object.entries({
     "long-simulation": "--all-modes --seeds 100",
-    "client-simulation": "--clients --seeds 50",
     "watchdog-simulation": "--init --seeds 50",
   }).map(([name, words]) => ({
     name,

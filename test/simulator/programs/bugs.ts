@@ -11,6 +11,8 @@ import { OVERLAP_BUGS } from "./overlap-bugs.ts";
 import { RING_BUGS } from "./ring-bugs.ts";
 import { WORK_BUGS } from "./work-bugs.ts";
 
+const SCENARIOS = "simulator/tests/random/scenarios";
+
 export const BUGS: readonly Bug[] = [
   ...RING_BUGS,
   ...WORK_BUGS,
@@ -57,54 +59,42 @@ export const BUGS: readonly Bug[] = [
     file: "engine/fencer/powerless-target.ts",
     from: "chosen === undefined) return plans;",
     to: "chosen !== null) return plans;",
-    equipment: true,
-    kinds: ["node-and-board-off"],
-    says: "is not back",
+    test: [SCENARIOS, "board-dies-with-its-node"],
   },
   {
     name: "fencing-waits-for-a-start",
     file: "engine/controller/dc.ts",
     from: "transition.aborted && this.#isFailingOver",
     to: "transition.aborted && false",
-    equipment: true,
-    kinds: ["node-and-board-off"],
-    says: "is not back",
+    test: [SCENARIOS, "board-dies-with-its-node"],
   },
   {
     name: "arbitrator-gives-no-grace",
     file: "engine/controller/roster.ts",
     from: "!had) this.#awaitStragglers",
     to: "!had && this.ring.size > before.size) this.#awaitStragglers",
-    equipment: true,
-    kinds: ["switch-restart"],
-    says: "fenced needlessly",
+    test: [SCENARIOS, "switch-restarts-beside-an-arbitrator"],
   },
   {
     name: "standby-node-wins",
     file: "ring/qdevice/client.ts",
     from: "this.#ports.isIdle?.() === true",
     to: "false",
-    equipment: true,
-    kinds: ["split-from-standby"],
-    says: "is not back",
+    test: [SCENARIOS, "standby-node-is-split-off"],
   },
   {
     name: "every-crash-counts",
     file: "engine/executor/early-runs.ts",
     from: "!hasFailedBefore ||",
     to: "true ||",
-    equipment: true,
-    kinds: ["service-flaps"],
-    says: "is not back",
+    test: [SCENARIOS, "service-crashes-every-second"],
   },
   {
     name: "strays-not-probed",
     file: "engine/node/stray-copies.ts",
     from: "if (!isActive(result) ||",
     to: "if (true ||",
-    equipment: true,
-    kinds: ["restart-by-hand"],
-    says: "is not back",
+    test: [SCENARIOS, "unit-is-restarted-by-hand"],
   },
   {
     name: "miswired-device-trusted",

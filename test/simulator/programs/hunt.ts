@@ -31,8 +31,6 @@ export interface Bug extends Edit {
   disks?: boolean;
   /** Only power devices that are asked about silent members can show it. */
   powerCheck?: boolean;
-  /** Single faults on drawn equipment show it. */
-  equipment?: boolean;
   /** The clusters of `muster init` show it. */
   init?: boolean;
   /** Only a cluster with `independent-recovery` can show it. */
@@ -58,6 +56,8 @@ export function plant(bug: Bug): { folder: string; remove(): void } {
         "cmd",
         "packaging/docs",
         "test/harness",
+        "test/scenarios/cluster",
+        "test/scenarios/remote",
         "test/unit",
         "test/simulator/tests",
       ]
@@ -91,7 +91,6 @@ function command(bug: Bug, first: string, count: string): string[] {
   if (bug.kinds !== undefined) words.push("--kinds", bug.kinds.join(","));
   if (bug.disks === true) words.push("--disks");
   if (bug.powerCheck === true) words.push("--power-check");
-  if (bug.equipment === true) words.push("--equipment");
   if (bug.independent === true) words.push("--independent");
   if (bug.init === true) words.push("--init");
   else words.push("--storm", bug.packets ? "whole" : "model");

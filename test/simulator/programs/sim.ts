@@ -4,9 +4,7 @@
  * `--storm whole|model` for quick faults only, `--faults N` for so many in each run, `--nodes N`, `--kinds KIND,…` (test/simulator/world/faults.ts);
  * `--qdevice` for two nodes with a quorum device, `--disks` for a cluster with SBD,
  * `--power-check` for power devices that are asked about silent members,
- * `--equipment` for single faults with bounded outages, on clusters with levels, delays and tie breakers,
  * `--all-modes` for each of these in turn, by the seed,
- * `--clients` for hung services and lost service networks, judged by what a client gets,
  * `--init` or `--devices` for only the clusters that `muster init` builds, or only those with fence devices,
  * `--independent` for only clusters with `independent-recovery`,
  * `--uneven-scheduler` for scheduler runs of varying length;
@@ -17,8 +15,6 @@
 
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { simulateClients } from "../world/clients/run.ts";
-import { simulateEquipment } from "../world/equipment/run.ts";
 import {
   COMMAND_NAMES,
   parseScript,
@@ -50,8 +46,6 @@ const { values } = parseArgs({
     qdevice: { type: "boolean", default: false },
     "power-check": { type: "boolean", default: false },
     "uneven-scheduler": { type: "boolean", default: false },
-    equipment: { type: "boolean", default: false },
-    clients: { type: "boolean", default: false },
     devices: { type: "boolean", default: false },
     init: { type: "boolean", default: false },
     independent: { type: "boolean", default: false },
@@ -77,24 +71,17 @@ function scenarios(which: string): never {
   process.exit(bad === 0 ? 0 : FOUND);
 }
 
-const MODES = ["plain", "qdevice", "disks", "power-check", "equipment"] as const;
+const MODES = ["plain", "qdevice", "disks", "power-check"] as const;
 
 function hasMode(mode: Exclude<(typeof MODES)[number], "plain">, seed: number): boolean {
-  const isDrawn = values["all-modes"] && !isOfInit(seed) && MODES[seed % MODES.length] === mode;
+  const isDrawn =
+    values["all-modes"] && !isOfInit(seed) && MODES[Math.floor(seed / 4) % MODES.length] === mode;
   return values[mode] === true || isDrawn;
 }
 
 /** Half of the seeds, unless an option asks for another cluster. They go in pairs, as odd and even seeds end differently. */
 function isOfInit(seed: number): boolean {
-  const others = [
-    "qdevice",
-    "disks",
-    "power-check",
-    "equipment",
-    "clients",
-    "devices",
-    "storm",
-  ] as const;
+  const others = ["qdevice", "disks", "power-check", "devices", "storm"] as const;
   return values.init || (seed % 4 < 2 && !others.some((option) => values[option]));
 }
 
@@ -189,11 +176,7 @@ function summary(): string {
 while (seeds < limit && hours < hourLimit) {
   if (fresh !== null && secondsPassed() >= fresh) break;
   const options = optionsOf(first + seeds);
-  const scripted =
-    values.clients || hasMode("equipment", options.seed)
-      ? null
-      : simulate({ ...options, stopAtFirst: values.first });
-  const result = scripted ?? (values.clients ? simulateClients : simulateEquipment)(options);
+  const result = simulate({ ...options, stopAtFirst: values.first });
   seeds += 1;
   hours += result.simulatedMs / 3_600_000;
   if (result.nodes > 2) largerHours += result.simulatedMs / 3_600_000;
@@ -213,8 +196,7 @@ while (seeds < limit && hours < hourLimit) {
     console.log(`seed ${options.seed} (${result.nodes} nodes): ${result.violations.join("\n  ")}`);
     if (values.first) break;
     // Of many seeds only the first failure tells its whole story.
-    if (failed.length === 1 && scripted !== null) tellFailure(options, scripted);
-    else if (failed.length === 1) console.log(result.log.join("\n"));
+    if (failed.length === 1) tellFailure(options, result);
   } else if (values.log) console.log(result.log.join("\n"));
   // A run that is cut off has still told what it saw.
   if (secondsPassed() - toldAtS < TELL_EVERY_S) continue;

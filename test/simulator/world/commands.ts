@@ -1,6 +1,8 @@
 import { ADMINISTRATION } from "./administration.ts";
+import { propertiesXml } from "./administrator.ts";
 import { WRITER_COMMANDS } from "./agents/attribute-writers.ts";
 import { FENCE_MS, type FencingMode } from "./cluster.ts";
+import { EXPECTATIONS } from "./expectations.ts";
 import type { Machine } from "./machine.ts";
 import { malformedRequest } from "./malformed.ts";
 import { POWER_COMMANDS } from "./power-faults.ts";
@@ -216,6 +218,42 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     }
     return nothing;
   },
+  "kill-watched": ({ cluster }, [resource = ""]) => {
+    for (const node of cluster.world.where(resource)) {
+      cluster.world.kill(node, resource);
+      cluster.machine(node).engine?.step({ type: "service-changed", resource });
+    }
+    return nothing;
+  },
+  "start-by-hand": ({ cluster }, [resource = "", node = ""]) => {
+    const { world, queue } = cluster;
+    world.deceived.add(resource);
+    world.arrive(node, resource, queue.nowMs);
+    cluster.machine(node).systemd.announce({ type: "unit-started", unit: `${resource}.service` });
+    return () => world.deceived.delete(resource);
+  },
+  "change-on": ({ cluster }, [node = "", ...names]) => {
+    for (const name of names) {
+      const input = propertiesXml({ [name]: "1" });
+      cluster
+        .machine(node)
+        .request(
+          "cib",
+          { operation: "modify", scope: "crm_config", input, allowCreate: true },
+          nothing,
+        );
+    }
+    return nothing;
+  },
+  "stays-off": (stage, names) =>
+    each(
+      ({ name }) => stage.cluster.devices.broken.add(name),
+      ({ name }) => stage.cluster.devices.broken.delete(name),
+    )(stage, names),
+  "device-dies": ({ cluster }, [id = ""]) => {
+    cluster.devices.dead.add(id);
+    return () => cluster.devices.dead.delete(id);
+  },
   fencing,
   "hold-engine": each(
     (machine) => {
@@ -241,6 +279,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   ...WATCHDOG_COMMANDS,
   ...SERVICE_COMMANDS,
   ...WRITER_COMMANDS,
+  ...EXPECTATIONS,
 };
 
 export const COMMAND_NAMES: ReadonlySet<string> = new Set(Object.keys(COMMANDS));

@@ -19,6 +19,8 @@ export interface Script {
   twoNode: boolean;
   /** The algorithm of a quorum device. */
   qdevice?: string | undefined;
+  /** Who wins an even split: `lowest`, `highest` or a node id. */
+  tieBreaker?: string | undefined;
   /** The ring as it ships, packet by packet. */
   packets: boolean;
   /** Timeout of each machine's watchdog device; null: they have none. */
@@ -37,7 +39,7 @@ export interface Script {
 
 /**
  * `seed N`, `reboot MS`, `two-node`, `qdevice ALGORITHM`, `packets`, `watchdog MS`, `disks N`,
- * `init WATCHDOGS`, `power-check`, `zone NAME`, then
+ * `init WATCHDOGS`, `tie-breaker RULE`, `power-check`, `zone NAME`, then
  * `at MS: COMMAND [for MS]` in order, and `at MS: end`.
  */
 export function parseScript(text: string, commands: ReadonlySet<string>): Script {
@@ -62,6 +64,7 @@ export function parseScript(text: string, commands: ReadonlySet<string>): Script
     else if (first === "reboot") script.rebootMs = Number(second);
     else if (first === "two-node") script.twoNode = true;
     else if (first === "qdevice") script.qdevice = second;
+    else if (first === "tie-breaker") script.tieBreaker = second;
     else if (first === "packets") script.packets = true;
     else if (first === "watchdog") script.watchdogMs = Number(second);
     else if (first === "init") script.init = watchdogsOf(second);
@@ -113,6 +116,7 @@ export function printScript(script: Script): string {
   if (script.rebootMs !== null) head.push(`reboot ${script.rebootMs}`);
   if (script.twoNode) head.push("two-node");
   if (script.qdevice !== undefined) head.push(`qdevice ${script.qdevice}`);
+  if (script.tieBreaker !== undefined) head.push(`tie-breaker ${script.tieBreaker}`);
   if (script.packets) head.push("packets");
   if (script.watchdogMs !== null) head.push(`watchdog ${script.watchdogMs}`);
   if (script.init !== undefined) head.push(`init ${script.init}`);

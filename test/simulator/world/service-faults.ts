@@ -1,10 +1,11 @@
 /** Faults that leave every node alive, and that only a health check notices: the commands of scripts, and how they are drawn. */
+import { GATEWAY } from "./clients/view.ts";
 import type { SeededRandom } from "./random.ts";
-import { type Command, each, setting } from "./stage.ts";
+import { type Command, each, nothing, setting } from "./stage.ts";
 import type { Drawn, Fault } from "./troubles.ts";
 
 /** A command that has each node named in a set of the clients' view while it lasts. */
-function among(set: "hung" | "broken" | "unplugged"): Command {
+function among(set: "hung" | "broken" | "unplugged" | "cut"): Command {
   return (stage, names) => {
     const nodes = stage.cluster.world.clients[set];
     return each(
@@ -18,6 +19,26 @@ export const SERVICE_COMMANDS: Readonly<Record<string, Command>> = {
   "web-hangs": among("hung"),
   "web-breaks": among("broken"),
   unplug: among("unplugged"),
+  "cut-clients": (stage, names) => {
+    if (names[0] !== GATEWAY) return among("cut")(stage, names);
+    const { cut } = stage.cluster.world.clients;
+    cut.add(GATEWAY);
+    return () => cut.delete(GATEWAY);
+  },
+  "web-is-overloaded": ({ cluster: { world } }) => {
+    world.clients.isOverloaded = true;
+    return () => {
+      world.clients.isOverloaded = false;
+    };
+  },
+  "web-warms-up": ({ cluster }, words) => {
+    cluster.world.clients.warmUpMs = setting(words, "takes") ?? 0;
+    return nothing;
+  },
+  "no-gateway": ({ cluster }) => {
+    cluster.world.clients.hasGateway = false;
+    return nothing;
+  },
   "web-is-busy": (stage, [node = "", ...words]) => {
     const { busyMs } = stage.cluster.world.clients;
     return each(

@@ -2,11 +2,7 @@
 import { expect, test } from "bun:test";
 import type { Offer } from "../../../../internal/engine/node/group/messages.ts";
 import { winningCopy } from "../../../../internal/engine/node/group/winning-copy.ts";
-import { SplitCluster, simulateSplitChanges } from "../../world/split-changes.ts";
-
-test.each([1, 2, 3, 4])("the fenced node's changes are discarded and kept, seed %d", (seed) => {
-  expect(simulateSplitChanges(seed, 3)).toEqual([]);
-});
+import { SplitCluster } from "../../world/split-changes.ts";
 
 /** node2 is cut off and changed three times; node1 has begun to fence it. */
 function splitPair(twoNode = true, policy = "stop") {

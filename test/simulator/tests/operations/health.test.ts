@@ -4,7 +4,6 @@ import { settingMistake } from "../../../../internal/foundations/cib/mistakes/se
 import { explainResource, explanationText } from "../../../../internal/reports/explain/mod.ts";
 import { ClusterCopy } from "../../../../internal/reports/forecast/mod.ts";
 import { incidentsOf } from "../../../../internal/reports/timeline/mod.ts";
-import { simulateClients } from "../../world/clients/run.ts";
 import { Site } from "../../world/clients/site.ts";
 import { meta } from "../../world/configuration.ts";
 import { Files } from "../../world/reports/files.ts";
@@ -29,11 +28,6 @@ function explained({ cluster }: Site, id: string): string {
   });
   return explainResource(working, id, null).flatMap(explanationText).join("\n");
 }
-
-test.each([1, 2, 4, 5])("random faults, judged by a client: seed %d", (seed) => {
-  const { faults, violations } = simulateClients({ seed, faults: 5 });
-  expect([faults, violations]).toEqual([5, []]);
-});
 
 describe.each([false, true])("with a clone: %p", (isCloned) => {
   test("without a check, a hung service stays as it is", () => {

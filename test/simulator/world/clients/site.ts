@@ -46,6 +46,11 @@ function cibOf({ isCloned, isUnmanaged, web: more, constraints = "" }: Layout): 
     <rsc_defaults>${meta("defaults", { "resource-stickiness": "100" })}</rsc_defaults></configuration><status/></cib>`;
 }
 
+export function overviewOf({ machines }: SimulatedCluster): Overview {
+  const { node, name, clockMs } = machines.find((each) => each.node !== null)!;
+  return judge(factsOf(unpackStatus(node!.cib, { nowMs: clockMs }), name));
+}
+
 /** A running cluster with the service `web` behind `address`, and its client. */
 export class Site {
   readonly cluster: SimulatedCluster;
@@ -73,8 +78,7 @@ export class Site {
   }
 
   get overview(): Overview {
-    const { node, name, clockMs } = this.cluster.machines.find((each) => each.node !== null)!;
-    return judge(factsOf(unpackStatus(node!.cib, { nowMs: clockMs }), name));
+    return overviewOf(this.cluster);
   }
 
   /** Lets time pass. Tells for how long the client had no answer, and how often each resource was started. */

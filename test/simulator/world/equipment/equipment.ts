@@ -3,8 +3,7 @@ import { SimulatedCluster } from "../cluster.ts";
 import { meta, monitor, nvpair, primitive } from "../configuration.ts";
 import type { SeededRandom } from "../random.ts";
 
-export const MONITOR_MS = 30_000;
-export const FENCE_TIMEOUT_MS = 60_000;
+const MONITOR_MS = 30_000;
 
 export interface Equipment {
   nodes: string[];
