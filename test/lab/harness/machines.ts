@@ -39,8 +39,8 @@ export function lab(...words: string[]): Ran {
     stdin: "ignore",
     stdout: "pipe",
     stderr: "pipe",
-    // These two install packages.
-    timeout: words[0] === "up" || words[0] === "rootfs" ? 1_200_000 : 180_000,
+    // These can install packages.
+    timeout: ["up", "add", "rootfs"].includes(words[0]!) ? 1_200_000 : 180_000,
   });
   return { ok: child.exitCode === 0, out: `${child.stdout}${child.stderr}` };
 }
