@@ -35,6 +35,7 @@ import {
   ownSettings,
   SyncError,
   SyncNodes,
+  wasSynced,
 } from "../../internal/command-support/sync/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
 import { type Service, servicesOf } from "../../internal/foundations/cib/mod.ts";
@@ -49,7 +50,10 @@ const SYNC_OPTIONS = {
     description: "only copy; nothing then shows whether the files work",
   },
   ...OPTIONS,
-  force: { type: "boolean", description: "also overwrite what another node has changed later" },
+  force: {
+    type: "boolean",
+    description: "also overwrite what another node has changed later, or sync from a new node",
+  },
 } as const;
 
 const syncResult: Schema = async (z) => {
@@ -100,7 +104,8 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
   const { found, missed } = await compare(now, service, nodes);
   show(found, missed);
   const running = serviceState(now.facts, service).nodes;
-  const objections = objectionsTo(found, { ...service, running }, given.force === true);
+  const sender = { node: now.facts.seenFrom, wasSynced: wasSynced(service.name) };
+  const objections = objectionsTo(found, { ...service, running }, sender, given.force === true);
   for (const text of objections) errOut(`${printable(text)}\n`);
   addToResult({ objections });
   if (objections.length > 0) throw new NotStarted("not started, and no file has been copied");
@@ -113,12 +118,17 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
     waitS,
   };
   const copier = nodes.copier(found, print);
-  const agree = (): boolean => {
+  const agree = async (): Promise<boolean> => {
     const asks = !given.yes && (targets.length > 0 || wish.then === "restart");
     const then = wish.then === null ? "" : `, and ${wish.then} ${service.name}`;
     const refusal = asks ? confirm(`Copy the files${then}? [y/N] `) : null;
     if (refusal !== null) throw new NotStarted(`not started: ${refusal}`);
     noteMissed(service.name, wish.missed);
+    // Equal files prove nothing for a new node while the node with the real ones may be silent.
+    const isVouched = sender.wasSynced || targets.length > 0 || missed.size === 0;
+    // The targets join when they keep their new files. A node that cannot note it is only doubted again.
+    for (const node of isVouched ? [sender.node, ...found.keys()] : [])
+      if (!wish.targets.includes(node)) await nodes.ask(node, { step: "join" });
     return asks;
   };
   const code = await runOrder((later) => syncOrder(later, wish, copier), given, { agree });

@@ -8,6 +8,11 @@ import { listed } from "../../internal/reports/check/mod.ts";
 type Change = NodeChanges["changes"][number];
 type RunningService = Service & { running: readonly string[] };
 
+interface Sender {
+  node: string;
+  wasSynced: boolean;
+}
+
 const MOST_FILES = 50;
 const MOST_OBJECTIONS = 10;
 
@@ -49,8 +54,11 @@ function linesOfChange({ action, path, lines }: Change): string[] {
 export function objectionsTo(
   byNode: ReadonlyMap<string, NodeChanges>,
   service: RunningService,
+  sender: Sender,
   force: boolean,
 ): string[] {
+  const stranger = force ? null : doubtAboutSender(byNode, service, sender);
+  if (stranger !== null) return [stranger];
   const all = [...byNode].flatMap(([node, { changes }]) =>
     changes.flatMap(
       (change) =>
@@ -60,6 +68,22 @@ export function objectionsTo(
   );
   const more = all.length - MOST_OBJECTIONS;
   return more > 0 ? [...all.slice(0, MOST_OBJECTIONS), `There are ${more} more such files.`] : all;
+}
+
+/** A node that no sync has reached may have only what its packages wrote. Before the first sync, the nodes that run the service are trusted. */
+function doubtAboutSender(
+  byNode: ReadonlyMap<string, NodeChanges>,
+  { name, running }: RunningService,
+  sender: Sender,
+): string | null {
+  if (sender.wasSynced) return null;
+  const isIdle = !running.includes(sender.node);
+  const trusted = [...byNode].flatMap(([node, { changes, wasSynced }]) =>
+    changes.length > 0 && (wasSynced || (isIdle && running.includes(node))) ? node : [],
+  );
+  return trusted.length === 0
+    ? null
+    : `${sender.node} has never been part of a sync of ${name}, so it may have only the files of its installation. If those on ${listed(trusted)} are right, sync from there; otherwise add --force.`;
 }
 
 function refusalOf(

@@ -138,6 +138,10 @@ class Administrator {
       if (isOrder) this.#forms.push({ verb, args: argumentsOf(forms[""]!) });
     }
     await this.#restore();
+    // The guide's first step, after which any node may be the sender.
+    if (this.#forms.some(({ verb }) => verb === "sync"))
+      for (const service of Object.keys(SERVICES))
+        await this.#must(`muster sync ${service} --no-reload`);
   }
 
   async #begin(condition: Condition): Promise<void> {

@@ -77,10 +77,10 @@ afterAll(() => {
 });
 
 test("nothing is copied by a dry run, without consent, or over a later change", () => {
-  edit("web", "second");
+  edit("web", "draft");
   const { nodes } = JSON.parse(run("muster sync web --dry-run --json").output);
   const changes = [
-    { path: "/etc/web/main.conf", action: "replace", lines: ["- first", "+ second"] },
+    { path: "/etc/web/main.conf", action: "replace", lines: ["- first", "+ draft"] },
   ];
   expect(nodes).toMatchObject([
     { node: "node2", changes },
@@ -95,23 +95,35 @@ test("nothing is copied by a dry run, without consent, or over a later change", 
     2,
     expect.stringContaining("main.conf was changed later on node1"),
   ]);
-  expect(files("web")).toEqual(["second", "first", "first"]);
+  expect(files("web")).toEqual(["draft", "first", "first"]);
 });
 
 test("every copy loads the new file, and the status no longer names it", () => {
   expect(run("muster check").output).toContain("the newest copy is on node1");
   expect(run("muster sync web --yes")).toMatchObject({ code: 0 });
-  expect(loaded("web")).toEqual(["second", "second", "second"]);
-  expect(loads("start second")).toEqual([]);
+  expect(loaded("web")).toEqual(["draft", "draft", "draft"]);
+  expect(loads("start draft")).toEqual([]);
   expect(warnings()).not.toContain("main.conf");
 });
 
+test.each([
+  ["is idle, before the first sync", "job", "first"],
+  ["has replaced another", "web", "draft"],
+])("the defaults of a new node that %s replace nothing", (_, name, real) => {
+  rmSync(join(cluster.root("node3"), "var/lib/muster/sync"), { recursive: true, force: true });
+  edit(name, "default", "node3");
+  const { code, output } = run(`muster sync ${name} --yes --no-reload`, "node3");
+  const after = files(name);
+  edit(name, real, "node3");
+  expect([code, output]).toEqual([2, expect.stringContaining("node3 has never been part of")]);
+  expect(after).toEqual([real, real, "default"]);
+});
+
 test("equal files are reloaded, since another sync may have brought them, but cost no restart", () => {
-  for (const node of NODES) edit("web", "shared", node);
-  expect(run("muster sync web")).toMatchObject({ code: 0 });
-  expect(loaded("web")).toEqual(["shared", "shared", "shared"]);
   for (const node of NODES) edit("web", "second", node);
-  expect(run("muster sync web; muster sync job").output).toContain("There is nothing to do.");
+  expect(run("muster sync web")).toMatchObject({ code: 0 });
+  expect(loaded("web")).toEqual(["second", "second", "second"]);
+  expect(run("muster sync job").output).toContain("There is nothing to do.");
 });
 
 test("a file that only one other node has is not removed unasked", () => {

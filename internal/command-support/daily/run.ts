@@ -137,7 +137,7 @@ export async function runOrder(
     out(predictionText(preview.prediction));
     return 0;
   }
-  if (agree(preview, given)) {
+  if (await agree(preview, given)) {
     const epoch = now.cib.get("epoch");
     now = await clusterNow();
     if (now.cib.get("epoch") !== epoch)
@@ -161,7 +161,7 @@ interface Presentation {
   /** The preview is going to be shown. */
   isDetailed?: boolean;
   /** Returns whether the user was asked. */
-  agree?(preview: Preview, given: Given<typeof OPTIONS>): boolean;
+  agree?(preview: Preview, given: Given<typeof OPTIONS>): boolean | Promise<boolean>;
 }
 
 /** An order in several steps prints their titles instead of a pcs command. */

@@ -4,3 +4,4 @@ export { type OwnSettings, ownSettings, SyncError } from "./own.ts";
 export { type Ask, changesOn, type NodeChanges } from "./plan.ts";
 export { signed } from "./proof.ts";
 export { receive } from "./receive.ts";
+export { wasSynced } from "./synced.ts";

@@ -16,12 +16,10 @@ import { listOf, type OwnSettings } from "./own.ts";
 /** Has one node take a step. The error says why it has not. */
 export type Ask = (step: SyncStep) => Promise<Result<unknown>>;
 
-export interface NodeChanges {
+export interface NodeChanges extends Omit<Listing, "files"> {
   changes: (Planned & Omit<Preview, "isEqual">)[];
   spared: Spared[];
   offer: Offer;
-  /** An earlier sync was cut off there before it had tried the new files. */
-  isOpen: boolean;
 }
 
 export async function changesOn(
@@ -44,5 +42,5 @@ export async function changesOn(
   const changes = planned
     .map((each) => ({ ...each, ...previews.get(each.path) }))
     .filter(({ isEqual }) => !isEqual);
-  return ok({ changes, spared, offer, isOpen: theirs.isOpen });
+  return ok({ changes, spared, offer, isOpen: theirs.isOpen, wasSynced: theirs.wasSynced });
 }

@@ -23,6 +23,7 @@ import { LABEL } from "./offer.ts";
 import { listOf, type OwnSettings, ownershipOf, ownSettings, SyncError } from "./own.ts";
 import { isProven } from "./proof.ts";
 import { type Ownership, Replacement, type Version, versionAt } from "./replace.ts";
+import { noteSynced, wasSynced } from "./synced.ts";
 
 const TEST_MS = 60_000;
 /** Of the files in one preview. */
@@ -59,7 +60,11 @@ async function takeStep(
   const own = (): Promise<OwnSettings> => ownSettings(cluster, service, request.node);
   switch (request.step) {
     case "list":
-      return { files: listOf(await own()), isOpen: replacement.isOpen };
+      return {
+        files: listOf(await own()),
+        isOpen: replacement.isOpen,
+        wasSynced: wasSynced(service.name),
+      };
     case "preview":
       return preview(await own(), request.offer);
     case "write":
@@ -72,8 +77,15 @@ async function takeStep(
       if (broken) throw new SyncError(`${broken.resource} refuses its settings: ${broken.reason}`);
       return null;
     }
+    case "join":
+      locked(() => noteSynced(service.name));
+      return null;
     case "keep":
-      return locked(() => replacement.keep());
+      return locked(() => {
+        const former = replacement.keep();
+        noteSynced(service.name);
+        return former;
+      });
     case "put-back":
       return announced(locked(() => replacement.putBack()));
   }

@@ -30,6 +30,8 @@ export const Listing = z.object({
   files: z.record(z.string(), Listed),
   /** An earlier sync has replaced files here, and was cut off before it had tried them. */
   isOpen: z.boolean(),
+  /** The node has sent or got this service's settings, or a sync has found them equal. */
+  wasSynced: z.boolean(),
 });
 export type Listing = z.infer<typeof Listing>;
 
@@ -86,9 +88,9 @@ export const Previews = z.array(
 );
 export type Preview = z.infer<typeof Previews>[number];
 
-/** `write` replaces the files, and keeps the former ones at hand until `keep` or `put-back`. */
+/** `write` replaces the files, and keeps the former ones at hand until `keep` or `put-back`. `join` sets `wasSynced`, as `keep` does. */
 export const SyncStep = z.union([
-  z.object({ step: z.enum(["list", "test", "keep", "put-back"]) }),
+  z.object({ step: z.enum(["list", "test", "join", "keep", "put-back"]) }),
   z.object({ step: z.enum(["preview", "write"]), offer: Offer }),
 ]);
 export type SyncStep = z.infer<typeof SyncStep>;
