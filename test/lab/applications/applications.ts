@@ -175,6 +175,11 @@ async function life(): Promise<string> {
       detached: true,
     });
   });
+  // Their own process groups also hold the programs that they run, but get no signal that is meant for this test.
+  const endClients = (): void => {
+    for (const { pid } of clients.splice(0)) process.kill(-pid);
+  };
+  process.prependListener("exit", endClients);
   const stored = {
     mail: () =>
       on(where("postfix"), "postqueue -f; grep -ao '^Subject: mail-[0-9]*-' /var/mail/office").out,
@@ -205,7 +210,7 @@ async function life(): Promise<string> {
       );
     }
   } finally {
-    for (const { pid } of clients) process.kill(-pid);
+    endClients();
   }
   run("pcs resource cleanup; crm_resource --wait");
   ensureWarnings([]);
