@@ -155,9 +155,11 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
     unfenced = given["drop-fencing"] ? [] : unfencedNodes(now.cib, undone, now.time);
     return order;
   };
-  out(`\nTaking back change ${number}:\n\n`);
+  out(`\nTaking back change ${number}:\n`);
+  for (const edit of changeSummary(chosen.after, chosen.before)) print(`  ${edit}`);
+  out("\n");
   const agree = ({ prediction }: Preview): boolean => {
-    // The list has said in words what the prediction has as XML.
+    // The lines above have said in words what the prediction has as XML.
     out(predictionText({ ...prediction, configuration: [] }, false));
     const loss = `${unfenced.join(", ")} without fencing`;
     if (

@@ -66,7 +66,7 @@ test("a dry run changes nothing; a stop is a notice; a start includes the member
   expect(await server()).not.toBeNull();
   expect(outcome("stop app web --yes")).toStartWith("0 web is stopped");
   expect(await server()).toBeNull();
-  expect(run("muster status").output).toContain("is disabled");
+  expect(run("muster status web").output).toMatch(/is disabled.*muster start web/s);
   expect(run("muster start app")).toMatchObject({
     code: 2,
     output: expect.stringContaining("'muster start web'"),
@@ -221,6 +221,13 @@ test("undoing a delete needs consent, and brings the service back running", asyn
   expect(outcome("undo --yes")).toBe(`0 web runs on ${await server()}.`);
 });
 
+test("an undo says that a maintenance returns, and names a later change's setting in words", () => {
+  const { change } = JSON.parse(run("muster maintenance app --json 2>/dev/null").output);
+  run("muster unmaintenance app");
+  expect(run("muster undo").output).toMatch(/Taking back change \d+:\n +put app in maintenance/);
+  expect(run(`muster undo ${change} --yes`).output).toContain("has touched maintenance of app too");
+});
+
 test("an undo takes the fencing away only if that is said", () => {
   run(
     "pcs stonith delete fence --force; pcs stonith create fence fence_sandbox pcmk_host_list=node1,node2 pcmk_delay_max=5",
@@ -268,6 +275,17 @@ test("a start that fails says so once, and names the cleanup", () => {
     /broken cannot run on node1 due to reaching migration threshold/g,
   );
   expect(lines).toHaveLength(1);
+});
+
+test("a restart is silent about the failure of another service", () => {
+  run("pcs resource create unrelated ocf:pacemaker:Dummy --wait");
+  const fail = "crm_resource --fail -r unrelated -N $(crm_resource -Q --locate -r unrelated)";
+  const { output } = run(`muster restart web 2>&1 |
+    while read -r line; do echo "$line"; case $line in Watching*) ${fail} >/dev/null 2>&1;; esac; done`);
+  const counted = run("pcs resource failcount show unrelated; pcs resource delete unrelated");
+  expect(counted.output).toMatch(/node\d: 1/);
+  expect(output).toMatch(/web runs on node\d\.$/m);
+  expect(output).not.toContain("unrelated");
 });
 
 test("a restart fails if the program does not start, or dies soon after", () => {

@@ -33,6 +33,8 @@ export interface Ending {
 }
 
 export interface Outcome extends Ending {
+  /** Only those of the resources that the order has touched, and of `services`. */
+  failures: Operation[];
   /** The named services, after the others that have changed. */
   services: ServiceState[];
   /** The order has succeeded if all are met. If not, the last one says so. */
@@ -92,7 +94,9 @@ export function judge(
   const unmet = all.filter(([, isMet]) => !isMet);
   const sentences =
     all.at(-1)?.[1] === false ? all : [...all.filter(([, isMet]) => isMet), ...unmet];
-  return { ...ending, services, sentences };
+  const concerned = [...preview.touched, ...services.flatMap(({ resources }) => resources)];
+  const failures = ending.failures.filter(({ resource }) => concerned.includes(resource));
+  return { ...ending, failures, services, sentences };
 }
 
 function isSame(a: ServiceState | undefined, b: ServiceState): boolean {

@@ -1,5 +1,6 @@
 /** `muster undo`: takes back exactly one change of the configuration. */
-import { takeBack, type Undoable } from "../../foundations/changes/mod.ts";
+import { isSetting, takeBack, type Undoable, wordingOf } from "../../foundations/changes/mod.ts";
+import { english } from "../../foundations/messages/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 import { nodesOf, partsOf } from "../../reports/status/mod.ts";
 import type { Snapshot } from "../work/mod.ts";
@@ -21,7 +22,7 @@ export function undoOrder(
     const taken = takeBack(chosen, later, cib);
     if (!taken.ok)
       throw new NotStarted(
-        `a later change has touched '${taken.error}' too, so change ${number} cannot be taken back alone; change it with pcs or 'muster apply'`,
+        `a later change has touched ${inWords(taken.error, [cib, chosen.after, chosen.before])} too, so change ${number} cannot be taken back alone; change it with pcs or 'muster apply'`,
       );
   };
   const undone = now.cib.clone();
@@ -48,6 +49,13 @@ export function undoOrder(
     deletes,
     givenUp: () => `Change ${number} has not been taken back.`,
   };
+}
+
+/** The setting with this id, as the list of changes names it. */
+function inWords(id: string, versions: readonly Element[]): string {
+  let element = versions.map((each) => each.first("configuration")?.byId(id)).find(Boolean);
+  while (element && !isSetting(element)) element = element.parent;
+  return element ? english(wordingOf(element).subject) : `'${id}'`;
 }
 
 /** What is deleted stops first, while its constraints still exist: orphans stop in no order. */

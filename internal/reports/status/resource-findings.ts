@@ -45,7 +45,9 @@ export function ofDisabled({ resources, services }: Facts): Finding[] {
     const ids = [
       ...new Set(all.sort((a, b) => parts.indexOf(a.id) - parts.indexOf(b.id)).map(holder)),
     ];
-    return finding("disabled", ids[0], ["resource", "enable", ...ids]);
+    const found = finding("disabled", ids[0], ["resource", "enable", ...ids]);
+    const owner = owners.find(({ resources: own }) => own === parts);
+    return owner === undefined ? found : { ...found, fix: shell`muster start ${owner.name}` };
   });
 }
 
