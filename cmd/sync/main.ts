@@ -41,7 +41,7 @@ import { printable } from "../../internal/foundations/base/mod.ts";
 import { type Service, servicesOf } from "../../internal/foundations/cib/mod.ts";
 import { acknowledgedFiles, clusterOf, listed } from "../../internal/reports/check/mod.ts";
 import { serviceState } from "../../internal/reports/status/mod.ts";
-import { changeLines, objectionsTo } from "./text.ts";
+import { changeLines, objectionsTo, placesLine } from "./text.ts";
 
 const SYNC_OPTIONS = {
   restart: { type: "boolean", description: "restart the service, although it can reload" },
@@ -177,6 +177,9 @@ async function compare(
     else if (changes.ok) found.set(node, changes.value);
     else missed.set(node, changes.error);
   }
+  // Whoever has just edited a file that muster does not know must not take "the same" for done.
+  if ([...found.values()].every(({ changes }) => changes.length === 0))
+    print(placesLine(own, service));
   return { found, missed };
 }
 

@@ -1,7 +1,7 @@
 /** What `muster sync` shows before it asks, and what speaks against it. */
 
-import type { NodeChanges } from "../../internal/command-support/sync/mod.ts";
-import { shell } from "../../internal/foundations/base/mod.ts";
+import type { NodeChanges, OwnSettings } from "../../internal/command-support/sync/mod.ts";
+import { isWithin, shell } from "../../internal/foundations/base/mod.ts";
 import type { Service } from "../../internal/foundations/cib/mod.ts";
 import { listed } from "../../internal/reports/check/mod.ts";
 
@@ -20,6 +20,15 @@ const SPARED = {
   acknowledged: "its difference is acknowledged",
   personal: "it differs only in the node's own name or address",
 };
+
+/** The files and folders that were compared. */
+export function placesLine({ scope, files }: OwnSettings, { name, programs }: Service): string {
+  const paths = [...files.keys()];
+  const places = Object.keys(scope).filter(
+    (place) => scope[place] && paths.some((path) => isWithin(path, place)),
+  );
+  return `The settings of ${name} are ${listed(places.sort())}. If it has others, list them with '${shell`pcs resource meta ${programs[0]!}`} settings-files=PATH,PATH'.`;
+}
 
 /** Nodes with the same changes are shown together. */
 export function changeLines(byNode: ReadonlyMap<string, NodeChanges>): string[] {

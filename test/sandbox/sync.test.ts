@@ -123,7 +123,7 @@ test("equal files are reloaded, since another sync may have brought them, but co
   for (const node of NODES) edit("web", "second", node);
   expect(run("muster sync web")).toMatchObject({ code: 0 });
   expect(loaded("web")).toEqual(["second", "second", "second"]);
-  expect(run("muster sync job").output).toContain("There is nothing to do.");
+  expect(run("muster sync job").output).toMatch(/settings of job are \/etc\/job\..*nothing to do/s);
 });
 
 test("a file that only one other node has is not removed unasked", () => {
