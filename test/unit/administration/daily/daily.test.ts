@@ -13,7 +13,12 @@ import { english } from "../../../../internal/foundations/messages/mod.ts";
 import { Element } from "../../../../internal/foundations/xml/mod.ts";
 import { terminalLines } from "../../../../internal/frontends/web/mod.ts";
 import { ClusterCopy, setPair } from "../../../../internal/reports/forecast/mod.ts";
-import { type Finding, finding, judge } from "../../../../internal/reports/status/mod.ts";
+import {
+  type Finding,
+  finding,
+  judge,
+  narrowedTo,
+} from "../../../../internal/reports/status/mod.ts";
 import { ActingCluster } from "../../../harness/acting-cluster.ts";
 import { runningCluster, serviceFile } from "../../../harness/examples.ts";
 import { TIME } from "../../../harness/paper-cluster.ts";
@@ -265,6 +270,18 @@ test("a reload ends at the first node that refuses the settings", async () => {
   expect(await paper.type("reload haproxy", { reload: async () => "bad line" })).toBe(
     `1 The reload has FAILED: bad line. It has not touched ${second}, ${PROXY}.`,
   );
+});
+
+test("the status of a service that was just stopped leads with that, and with 'muster start'", async () => {
+  const paper = new Paper();
+  await paper.type("stop haproxy");
+  const { facts } = paper.now();
+  const saved = { ...finding("job-failed", "haproxy"), kind: "no-stickiness" } as Finding;
+  const service = facts.services.find(({ name }) => name === "haproxy")!;
+  const fixes = (...checked: Finding[]): string[] =>
+    narrowedTo(judge(facts, checked), service).findings.map(({ kind, fix }) => fix || kind);
+  expect(fixes(saved, finding("unchecked", "node1"))).toEqual(["muster start haproxy"]);
+  expect(fixes({ ...saved, fix: "" })).toEqual(["no-stickiness", "muster start haproxy"]);
 });
 
 test("a stopped service rests with all its parts and one notice; it asks about others", async () => {
