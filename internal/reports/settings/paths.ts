@@ -121,12 +121,14 @@ export function usualPathsOf(unit: string): string[] {
 
 /**
  * The settings that a package has brought. It also has files in the folders of others, such as /etc/logrotate.d or
- * /etc/ppp. So a folder is its own only if it has the package's name or a part of it, or one of its main files.
+ * /etc/ppp. So a folder is its own only if its name begins or ends like the package's name, or has one of its main files.
  */
 export function packagedPathsOf(names: readonly string[], paths: readonly string[]): string[] {
   const isRelated = (folder: string): boolean => {
     const word = folder.replace(/\.d$/, "").toLowerCase();
-    return names.some((name) => name.includes(word) || word.startsWith(name));
+    return names.some(
+      (name) => name.startsWith(word) || name.endsWith(word) || word.startsWith(name),
+    );
   };
   const below = paths.flatMap((path) =>
     path.startsWith("/etc/") ? [path.split("/").slice(2)] : [],
