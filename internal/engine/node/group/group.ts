@@ -61,6 +61,8 @@ export class Group {
   #returned = 0;
   /** Offers since the members last changed, by node id. */
   readonly #named = new Map<number, Offer>();
+  /** The nodes with which this engine has ever agreed. */
+  readonly #met = new Set<number>();
 
   constructor(parts: Parts) {
     const { nodeId, pid, cib, baseline, lineage = NO_LINEAGE, startedAt } = parts.options;
@@ -86,6 +88,11 @@ export class Group {
   /** Our messages that are on their way round the ring. */
   get backlog(): number {
     return this.#members.length === 0 ? 0 : Math.max(0, (this.#number - this.#returned) | 0);
+  }
+
+  /** A node gives orders only to engines with which it has agreed. An earlier order was meant for the engine before this one. */
+  takesOrdersOf(nodeId: number): boolean {
+    return this.#met.has(nodeId);
   }
 
   /** Offers of the members, by node id. */
@@ -279,6 +286,7 @@ export class Group {
     this.lineage.agreed(offers, holders);
     this.checkCharge();
     this.#live = true;
+    for (const { nodeId } of this.#members) this.#met.add(nodeId);
     const quorate = this.#parts.membership.quorum?.quorate ?? false;
     this.#awaitsVoters = quorate && this.replica.changedWithoutQuorum && !this.#hasOwnQuorum;
     this.#quorate = quorate && !this.#awaitsVoters;

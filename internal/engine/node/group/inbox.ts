@@ -130,7 +130,7 @@ export class Inbox {
 
   /** Any other message, from ourselves too; also while the members are not agreed. */
   message(from: number, message: OuterMessage): void {
-    const { effects, executor, leaving, names, options, waiting } = this.#parts;
+    const { effects, executor, group, leaving, names, options, waiting } = this.#parts;
     const sender = names.byId(from).name;
     if (message.kind === "execute") this.#noteMigration(message.action);
     if ("to" in message && message.to !== null && message.to !== options.nodeName) return;
@@ -144,7 +144,8 @@ export class Inbox {
         effects.toFencer({ type: "message", from: sender, message: message.message });
         return;
       case "execute":
-        executor.executeAction(message.action, message.transitionKey);
+        if (group.takesOrdersOf(from))
+          executor.executeAction(message.action, message.transitionKey);
         return;
       case "acknowledge":
         effects.toController({ ...message, type: "acknowledged", node: sender });
