@@ -29,11 +29,24 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
     if (deed.action === "start" && deed.rc === null) starts.set(key, deed);
     else if (deed.action !== "meta-data") starts.delete(key);
   });
-  /** The nodes that have stopped in order while another could not store that. */
+  /** The nodes that have stopped in order while another could not store that, or was cut off from them. */
   const forgotten = new Set<Machine>();
+  /** For each node that has stopped, those that ran on another side of a split then. */
+  const apart = new Map<Machine, Machine[]>();
   cluster.onLeft.push((left) => {
-    const isUnstored = cluster.machines.some((other) => other !== left && other.disk.full);
-    forgotten[isUnstored ? "add" : "delete"](left);
+    const sideOf = ({ nodeId }: Machine): number => cluster.ring.view(nodeId).side;
+    const others = cluster.machines.filter((other) => other !== left);
+    const unreached = others.filter(
+      (other) => other.engine !== null && sideOf(other) !== sideOf(left),
+    );
+    apart.set(left, unreached);
+    const isCutOff = (other: Machine): boolean =>
+      unreached.includes(other) ||
+      (other.engine === null && apart.get(other)?.includes(left) === true);
+    // A node that is itself cut off from the quorum has to leave its watchdog armed.
+    const { quorate } = cluster.ring.view(left.nodeId);
+    const isMissed = others.some((other) => other.disk.full || (quorate && isCutOff(other)));
+    forgotten[isMissed ? "add" : "delete"](left);
   });
   cluster.onEvent.push((event) => {
     if (event.kind !== "fencing-ended" || !event.succeeded) return;
@@ -49,7 +62,7 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
     ];
     const text = `${name} counts as fenced, and runs ${running.join(", ")}`;
     if (running.length > 0 && engine === null && forgotten.has(machine)) {
-      cluster.knownLimits.push(`L18, a full disk has lost the record of a stop: ${text}`);
+      cluster.knownLimits.push(`L18, a node has missed a stop in maintenance: ${text}`);
       world.undead.add(name);
     } else if (
       running.length > 0 &&
