@@ -118,4 +118,5 @@ export const ROTATION: Step[] = [
   },
   withOriginals("drop-in", "bun test ./test/conformance/drop-in.test.ts"),
   { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts` },
+  { name: "ring-growth", command: `MUSTER_DIST=${PACKAGED} bun test/bench/ring-growth.ts` },
 ];

@@ -11,6 +11,7 @@ import { Paths, underRoot } from "../os/mod.ts";
 import { type CpuSample, CpuUse, slownessOf, type Work } from "./cpu-use.ts";
 import { RingExit } from "./exit-codes.ts";
 import type { RingLog } from "./log.ts";
+import { keepSmall } from "./memory.ts";
 
 const SAMPLE_MS = 1000;
 /** CPU seconds without a turn of the event loop; more than all threads can use between samples. */
@@ -32,9 +33,8 @@ export class PriorityGuard {
   }
 
   start(work: () => Work): void {
-    if (!lockMemory()) {
-      this.#warn("Could not lock memory of service to avoid page faults: not permitted");
-    }
+    if (lockMemory()) keepSmall();
+    else this.#warn("Could not lock memory of service to avoid page faults: not permitted");
     const first = sampleOf(work());
     const slowness = slownessOf(first.cpuMs);
     const postpone = cpuDeadline(

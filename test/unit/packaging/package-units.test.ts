@@ -25,7 +25,7 @@ test("needrestart restarts nothing but pcsd", () => {
 const KNOWN_TO_SYSTEMD_239 =
   `After Alias Before ConditionKernelCommandLine ConditionPathExists Conflicts Description
   Documentation EnvironmentFile ExecStart ExecStartPre ExecStopPost KillMode LimitMEMLOCK LimitNOFILE LimitRTPRIO Nice
-  NoNewPrivileges NotifyAccess OOMScoreAdjust PartOf PrivateTmp RefuseManualStart RefuseManualStop RequiredBy Requires Restart
+  MemorySwapMax NoNewPrivileges NotifyAccess OOMScoreAdjust PartOf PrivateTmp RefuseManualStart RefuseManualStop RequiredBy Requires Restart
   RestartPreventExitStatus RestartSec RuntimeDirectory RuntimeDirectoryMode SendSIGKILL StartLimitIntervalSec
   SuccessExitStatus TasksMax TimeoutStartSec TimeoutStopSec Type User WantedBy Wants`.split(/\s+/);
 
