@@ -16,7 +16,6 @@ import { keepSmall } from "./memory.ts";
 const SAMPLE_MS = 1000;
 /** CPU seconds without a turn of the event loop; more than all threads can use between samples. */
 const STUCK_S = 5;
-const POSTPONE_MS = 250;
 const Nice = { highest: -20, flooded: -10, ordinary: 0 } as const;
 
 /** Gives the ring its real-time priority, and takes it away before it starves the machine. */
@@ -45,9 +44,11 @@ export class PriorityGuard {
       this.#warn(
         "Could not create a CPU timer, so corosync would not notice if its main loop got stuck",
       );
-    else setInterval(postpone, POSTPONE_MS);
     const use = new CpuUse(first, slowness);
-    setInterval(() => this.#look(use, sampleOf(work())), SAMPLE_MS);
+    setInterval(() => {
+      postpone?.();
+      this.#look(use, sampleOf(work()));
+    }, SAMPLE_MS);
     if (!existsSync(this.#marker)) this.#raise();
     else
       this.#warn(

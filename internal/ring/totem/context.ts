@@ -109,7 +109,11 @@ export class Context {
   seqUnchanged = 0;
   /** Visits of the token in a row that found nothing new and nothing missing anywhere. */
   settled = 0;
+  /** The token's highest number when we last passed it on. */
+  passedSeq = 0;
   tokenHeld = false;
+  /** While the token is held: its rest ends after a moment, even if nobody wakes it. */
+  restIsBrief = false;
   /** The token may have rested since our last visit: held then, whoever woke it meanwhile. */
   rested = false;
   /** The last token sent, for retransmission. */

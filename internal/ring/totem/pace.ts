@@ -7,6 +7,13 @@ const OUTLIER = 4;
 /** So many rotations without the token are no ordinary delay. */
 const PATIENCE = 8;
 const SHORTEST_MS = 20;
+const BRIEF_REST_MS = 20;
+
+/** How long the token rests at the representative, unless somebody wakes it. */
+export function restMs(c: Context): number {
+  if (!c.tokenHeld) return 0;
+  return c.restIsBrief ? Math.min(BRIEF_REST_MS, c.settings.hold / 4) : c.settings.hold;
+}
 
 /** The token is here. */
 export function noteRotation(c: Context): void {
@@ -24,7 +31,7 @@ export function noteRotation(c: Context): void {
  */
 export function retransmitAfter(c: Context): number {
   const { tokenRetransmit } = c.settings;
-  if (c.tokenHeld || c.rotationMs === 0) return tokenRetransmit;
+  if ((c.tokenHeld && !c.restIsBrief) || c.rotationMs === 0) return tokenRetransmit;
   const patience = Math.max(SHORTEST_MS, PATIENCE * c.rotationMs) * 2 ** c.tokenResends;
-  return Math.min(tokenRetransmit, patience);
+  return Math.min(tokenRetransmit, restMs(c) + patience);
 }

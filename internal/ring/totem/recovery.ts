@@ -27,6 +27,7 @@ export function enterRecovery(c: Context, token: CommitToken): void {
   c.seqUnchanged = 0;
   c.settled = 0;
   c.lastTokenSeqNumber = 0;
+  c.passedSeq = 0;
   c.lastTokenAru = 0;
   c.setRetransFlag = false;
   c.retransFlagCount = 0;

@@ -16,7 +16,7 @@ import { noteLosses, payloadLimit } from "./frame-size.ts";
 import { enterGather } from "./gather.ts";
 import { wakeToken } from "./hold.ts";
 import { mergePaused } from "./merge-pause.ts";
-import { noteRotation } from "./pace.ts";
+import { noteRotation, restMs } from "./pace.ts";
 import { knownSender, plausibleToken } from "./plausible.ts";
 import { enterOperational } from "./recovery.ts";
 import { seqAdd, seqAtMost, seqBefore, seqDistance, seqMin } from "./seq.ts";
@@ -59,6 +59,7 @@ export function handleToken(c: Context, token: Token): void {
   allowed -= resent;
   if (c.tokenHeld && token.aruAddr !== 0) wakeToken(c);
   const sent = sendMessages(c, token, windowLimit(c, token, allowed));
+  noteBriefRest(c, token);
   token.fcc = Math.max(0, token.fcc + resent + sent - c.sentLastVisit);
   token.backlog = Math.max(0, token.backlog + backlog - c.backlogLastVisit);
   c.sentLastVisit = resent + sent;
@@ -92,7 +93,7 @@ function forward(c: Context, token: Token): void {
   const to = successor(c.newMembers, c.me);
   if (held) {
     c.tokenCopy = { to, packet };
-    c.timers.holdRetransmit = c.now + c.settings.hold;
+    c.timers.holdRetransmit = c.now + restMs(c);
   } else sendToken(c, to, packet);
   armToken(c);
   armQuickRetransmit(c);
@@ -116,14 +117,32 @@ function noteActivity(c: Context, token: Token): void {
     c.timers.holdRetransmit = Infinity;
   }
   const complete = token.aru === token.seq && token.rtr.length === 0;
-  c.settled = complete && token.seq === c.lastTokenSeqNumber ? c.settled + 1 : 0;
+  c.settled = complete && token.seq === c.passedSeq ? c.settled + 1 : 0;
   c.lastTokenSeqNumber = token.seq;
-  // The others count one less: whoever finds the token resting at the representative knows to wake it.
-  const spare = c.ring.rep === c.me ? 1 : 0;
-  const idle = c.seqUnchanged >= c.settings.seqnoUnchanged + spare;
+  const idle = c.seqUnchanged >= c.settings.seqnoUnchanged + spareRotations(c);
+  c.tokenHeld = idle || isSettled(c, SETTLED_ROTATIONS);
+}
+
+/**
+ * One rotation without news is enough for a rest: in a cluster at work, the next message comes before
+ * the others would be made. The rest is brief, because a member of 0.6.0 or earlier does not wake the token yet.
+ */
+function noteBriefRest(c: Context, token: Token): void {
+  const hasSent = token.seq !== c.lastTokenSeqNumber;
+  if (hasSent) c.settled = 0;
+  c.passedSeq = token.seq;
+  c.restIsBrief = !c.tokenHeld && isSettled(c, 1);
+  c.tokenHeld ||= c.restIsBrief;
+}
+
+function isSettled(c: Context, rotations: number): boolean {
   const isAllMuster = c.state === "operational" && c.musterNodes.length > 1;
-  const settled = isAllMuster && c.settled >= SETTLED_ROTATIONS + spare;
-  c.tokenHeld = idle || settled;
+  return isAllMuster && c.settled >= rotations + spareRotations(c);
+}
+
+/** The others count one less: whoever finds the token resting at the representative knows to wake it. */
+function spareRotations(c: Context): number {
+  return c.ring.rep === c.me ? 1 : 0;
 }
 
 function backlogNow(c: Context): number {

@@ -242,7 +242,8 @@ export class Totem {
     const c = this.#c;
     c.now = nowMs;
     const t = c.timers;
-    if (t.pause <= nowMs) t.pause = nowMs + c.settings.token / 5;
+    // Any tick shows that we run, so this timer is due only where no other one is.
+    t.pause = nowMs + c.settings.token / 5;
     if (t.tokenWarning <= nowMs) {
       t.tokenWarning = Infinity;
       c.out.log("warning", `Token has not been received in ${Math.round(tokenAge(c))} ms `);

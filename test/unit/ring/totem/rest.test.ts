@@ -28,3 +28,31 @@ test("what is sent while the token goes to its rest does not wait for the hold t
   }
   expect(Math.max(...waits)).toBeLessThan(SIM_SETTINGS.hold / 2);
 }, 60_000);
+
+/** Sends a message every `everyMs` from the nodes in turn. `wakes`: whether they know of the brief rest. */
+function work(everyMs: number, wakes: boolean): { rotations: number; longestWaitMs: number } {
+  const world = new World({ seed: 1, nodes: NODES.length });
+  world.calm();
+  world.queue.runUntil(SETTLED_MS);
+  const { stats } = world.up.get(1)!.stack.totem;
+  const before = stats.tokensReceived;
+  if (!wakes) world.up.get(2)!.stack.totem.wantToSend = () => {};
+  let longestWaitMs = 0;
+  for (let i = 0; i < MESSAGES; i += 1) {
+    const sender = world.up.get(NODES[i % NODES.length]!)!;
+    const [sentMs, seen] = [world.queue.nowMs, sender.seen.length];
+    sender.sendLoad(20);
+    while (sender.seen.length === seen) world.queue.runUntil(world.queue.nowMs + 0.1);
+    longestWaitMs = Math.max(longestWaitMs, world.queue.nowMs - sentMs);
+    world.queue.runUntil(world.queue.nowMs + everyMs);
+  }
+  return { rotations: (stats.tokensReceived - before) / MESSAGES, longestWaitMs };
+}
+
+test("in a cluster at work, a message costs about three rotations", () => {
+  expect(work(10, true).rotations).toBeLessThan(3.5);
+}, 60_000);
+
+test("a member that does not wake the token yet waits only for a brief rest", () => {
+  expect(work(10, false).longestWaitMs).toBeLessThan(SIM_SETTINGS.hold / 2);
+}, 60_000);
