@@ -11,6 +11,9 @@ export interface XmlError {
   overLimit?: true;
 }
 
+/** A text up to this length, such as the result of one operation, has too few elements for layouts to pay. */
+const SHORT_TEXT = 4096;
+
 const ENTITIES: Record<string, string> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
 
 export interface ParseOptions {
@@ -253,7 +256,7 @@ class Parser {
       const empty = code === SLASH && src.charCodeAt(this.#pos + 1) === GT;
       if (code === GT || empty) {
         this.#pos += empty ? 2 : 1;
-        if (attributes.length > 0) layouts.meet(attributes);
+        if (attributes.length > 0 && src.length > SHORT_TEXT) layouts.meet(attributes);
         this.element = new Element(layouts.name, attributes.slice());
         return empty;
       }
