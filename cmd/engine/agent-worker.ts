@@ -1,20 +1,35 @@
 /** Runs agents for the engine: finding and starting a program waits for the disk that it is on. */
 
 import { builtinAgents } from "../../agents/mod.ts";
-import type { AgentNews, AgentOrder } from "../../internal/command-support/daemon/mod.ts";
+import type {
+  AgentNews,
+  AgentOrder,
+  AgentResult,
+} from "../../internal/command-support/daemon/mod.ts";
 import type { Cancel, Log } from "../../internal/foundations/ports/mod.ts";
 import type { AgentHost, AgentRun } from "../../internal/host/agents/mod.ts";
-import { createAgentHost, protectFromOomKiller } from "../../internal/host/agents/mod.ts";
+import {
+  createAgentHost,
+  protectFromOomKiller,
+  ResultBatches,
+} from "../../internal/host/agents/mod.ts";
 import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { HealthWatcher } from "../../internal/host/health/mod.ts";
-import { rootPrefix } from "../../internal/host/os/mod.ts";
+import { clock, rootPrefix } from "../../internal/host/os/mod.ts";
 import { systemdUnits } from "../../internal/host/systemd/mod.ts";
 
 declare const self: Worker;
 
 keepHeapSmall();
 
-const tell = (news: AgentNews): void => self.postMessage(news);
+const batches = new ResultBatches<AgentResult>(clock, (results) =>
+  self.postMessage({ type: "done", results } satisfies AgentNews),
+);
+/** Nothing overtakes a result that waits, since it may be about what that agent has done. */
+const tell = (news: AgentNews): void => {
+  batches.flush();
+  self.postMessage(news);
+};
 const log: Log = { write: (level, message) => tell({ type: "log", level, message }) };
 const runs = new Map<number, Cancel>();
 const health = new HealthWatcher((id, report) => tell({ type: "health", id, report }));
@@ -50,9 +65,10 @@ self.onmessage = ({ data: order }: MessageEvent<AgentOrder>) => {
 };
 
 function start(id: number, run: AgentRun): void {
+  batches.started(id);
   const cancel = agents.start(run, (outcome) => {
     runs.delete(id);
-    tell({ type: "done", id, outcome });
+    batches.ended(id, { id, outcome });
   });
   runs.set(id, cancel);
 }

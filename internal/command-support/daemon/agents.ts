@@ -21,10 +21,11 @@ export function machineAgents({ log, agentVariables }: Logging): AgentHost {
     else if (news.type === "service") serviceChanged(news.news);
     else if (news.type === "health") healthChanged(news.id, news.report);
     else if (news.type === "closed") closed.resolve();
-    else {
-      running.get(news.id)?.(news.outcome);
-      running.delete(news.id);
-    }
+    else
+      for (const { id, outcome } of news.results) {
+        running.get(id)?.(outcome);
+        running.delete(id);
+      }
   };
   // Nobody knows any more what runs: the next engine finds out, as after any crash.
   worker.onerror = ({ message }) => {

@@ -14,8 +14,13 @@ export type AgentOrder =
   | { type: "health"; id: number; watch: Watch | Vacancy | null }
   | { type: "close" };
 
+export interface AgentResult {
+  id: number;
+  outcome: RunOutcome;
+}
+
 export type AgentNews =
-  | { type: "done"; id: number; outcome: RunOutcome }
+  | { type: "done"; results: AgentResult[] }
   | { type: "unit"; news: UnitNews }
   | { type: "service"; news: ServiceNews }
   | { type: "log"; level: LogLevel; message: string }

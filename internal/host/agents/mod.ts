@@ -21,6 +21,7 @@ export { forcedStarts } from "./forced-starts.ts";
 export { protectFromOomKiller } from "./oom-protection.ts";
 export { outputText } from "./output-text.ts";
 export { withInputPipe } from "./pipes.ts";
+export { ResultBatches } from "./result-batches.ts";
 export {
   environmentWithSecrets,
   inputWithSecrets,
