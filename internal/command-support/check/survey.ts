@@ -1,7 +1,9 @@
 /** Asks all nodes at once, and waits for none longer than the timeout. */
+
 import { skewOf } from "../../foundations/base/mod.ts";
+import { callEngine } from "../../host/clients/mod.ts";
 import { type Cluster, NodeReport, type Survey } from "../../reports/check/mod.ts";
-import { askNode } from "../peers/mod.ts";
+import { askNode, type Silence } from "../peers/mod.ts";
 import { nodeReport } from "./node-report.ts";
 import type { Source } from "./source.ts";
 
@@ -9,6 +11,8 @@ import type { Source } from "./source.ts";
 const OFFLINE_MS = 3_000;
 /** The rest of the time is for starting, and for sending the answer. */
 const WORK_SHARE = 0.7;
+/** From this load for each core on, programs have to wait for the processors. */
+const BUSY_LOAD = 1;
 
 export async function surveyOf(
   source: Source,
@@ -42,11 +46,25 @@ export async function surveyOf(
         survey.reports.push({ ...report, node, skewMs });
       } else if (answer.ok)
         survey.silent.push({ node, cause: "older", reason: "its answer has an unexpected format" });
-      else survey.silent.push({ node, ...answer.error });
+      else survey.silent.push(await silenceOf(node, answer.error));
     }),
   );
   const order = nodes.map(({ name }) => name);
   for (const list of [survey.reports, survey.silent])
     list.sort((a, b) => order.indexOf(a.node) - order.indexOf(b.node));
   return survey;
+}
+
+/** A node's engine has a higher priority than its pcsd, and answers by way of the ring. */
+async function silenceOf(
+  node: string,
+  { cause, reason, timedOut }: Silence,
+): Promise<Survey["silent"][number]> {
+  const status = timedOut
+    ? await callEngine("controllerStatus", { node }, { timeoutMs: OFFLINE_MS })
+    : null;
+  const loadPerCore = (status?.ok && status.value.loadPerCore) || 0;
+  return loadPerCore > BUSY_LOAD
+    ? { node, cause: "slow", reason, loadPerCore }
+    : { node, cause, reason };
 }

@@ -68,7 +68,9 @@ export function isCurrent(saved: Saved | null, facts: Facts): boolean {
   if (!hasRecentAnswers(saved) || !describes(saved, facts)) return false;
   if ((saved.cibVersion ?? facts.cibVersion) !== facts.cibVersion) return false;
   const faults = counting(faultsIn(saved.findings.lasting), facts);
-  const leastMs = faults.some(({ trait }) => trait === "incomplete") ? SILENCE_MS : REPAIR.leastMs;
+  // More questions would only add to the load of a slow node.
+  const isSilent = faults.some(({ kind, trait }) => trait === "incomplete" && kind !== "node-slow");
+  const leastMs = isSilent ? SILENCE_MS : REPAIR.leastMs;
   const pauseMs = Math.max(leastMs, REPAIR.shareOfAge * (saved.faultsAgeMs ?? 0));
   return faults.length === 0 || ageOf(saved.endedMs) < pauseMs;
 }

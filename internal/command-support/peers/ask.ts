@@ -6,7 +6,11 @@ import type { Questions } from "../../reports/status/mod.ts";
 import { isUp, loadSandbox, nodeEnvironment, type Sandbox } from "../sandbox/mod.ts";
 import { nodeAccess } from "./nodes.ts";
 
-export type Silence = Omit<Survey["silent"][number], "node">;
+export interface Silence {
+  cause: Exclude<Survey["silent"][number]["cause"], "slow">;
+  reason: string;
+  timedOut?: boolean;
+}
 
 const ROUTES = {
   nodeReport: "remote/check_node",
@@ -68,7 +72,12 @@ async function throughPcsd(
   if (answer.layer === "unsupported")
     return err({ cause: "older", reason: "its pcsd does not know the request" });
   const isRefused = answer.layer === "authentication" || answer.layer === "permission";
-  return err({ cause: isRefused ? "unauthorized" : "unreachable", reason: answer.message });
+  const timedOut = answer.layer === "timeout" || answer.layer === "silent";
+  return err({
+    cause: isRefused ? "unauthorized" : "unreachable",
+    reason: answer.message,
+    timedOut,
+  });
 }
 
 /** A sandbox's nodes have no pcsd. */
@@ -90,5 +99,11 @@ async function inSandbox(
     killSignal: "SIGKILL",
   });
   const [text, code] = await Promise.all([child.stdout.text(), child.exited]);
-  return code === 0 ? ok(text) : err({ cause: "unreachable", reason: "no answer in time" });
+  return code === 0
+    ? ok(text)
+    : err({
+        cause: "unreachable",
+        reason: "no answer in time",
+        timedOut: child.signalCode !== null,
+      });
 }

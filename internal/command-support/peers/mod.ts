@@ -1,5 +1,5 @@
 /** Requests to pcsd on the other nodes. */
 
-export { askAgents, askNode } from "./ask.ts";
+export { askAgents, askNode, type Silence } from "./ask.ts";
 export { askPcsd } from "./ask-pcsd.ts";
 export { nodeAccess } from "./nodes.ts";

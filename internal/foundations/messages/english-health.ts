@@ -1,4 +1,4 @@
-/** About health checks and the networks of addresses. */
+/** About health checks, the networks of addresses, and busy nodes. */
 export const ENGLISH_HEALTH = {
   "miss.silent": "no answer in time",
   "miss.refused": "nothing listens on port {detail}",
@@ -89,4 +89,8 @@ export const ENGLISH_HEALTH = {
   "address-maybe-cut-off.text":
     "Clients may not reach {subject}: a link in its network is down, and it is not known on which node",
   "address-maybe-cut-off.next": "Repair the link, or let the address follow its network.",
+  "node-slow.effect":
+    "It is still a member, but its agents, fence devices and files were not checked.",
+  "node-slow.next": "To see what keeps it busy, run this on that node:",
+  "node-slow.text": "{node} is slow to answer, at a load of {load} for each core",
 } as const;

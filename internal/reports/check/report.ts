@@ -137,7 +137,14 @@ export type NodeReport = z.infer<typeof NodeReport>;
 export interface Survey {
   /** `skewMs`: how far the node's clock is ahead of the asker's, at least. Negative if it is behind. */
   reports: (NodeReport & { node: string; skewMs: number })[];
-  silent: { node: string; cause: "unauthorized" | "unreachable" | "older"; reason: string }[];
+  silent: {
+    node: string;
+    /** `slow`: no answer came in time, and the node's engine says that its processors are overloaded. */
+    cause: "unauthorized" | "unreachable" | "older" | "slow";
+    reason: string;
+    /** Of a slow node. */
+    loadPerCore?: number;
+  }[];
 }
 
 /** What the nodes have read from their SBD disks and settings. */

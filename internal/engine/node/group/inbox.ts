@@ -174,8 +174,8 @@ export class Inbox {
         this.#tellStatus(message.to, message.token);
         return;
       case "status": {
-        const { node, state, isDc, token } = message;
-        waiting.arrived(token, { ok: true, value: { node, state, isDc } });
+        const { node, state, isDc, loadPerCore, token } = message;
+        waiting.arrived(token, { ok: true, value: { node, state, isDc, loadPerCore } });
         return;
       }
       case "local":
@@ -211,7 +211,8 @@ export class Inbox {
     const { effects, leadership, options } = this.#parts;
     const { isDc, state } = leadership;
     if (to === null && !isDc) return;
-    effects.send({ kind: "status", token, node: options.nodeName, state, isDc });
+    const loadPerCore = options.loadPerCore?.();
+    effects.send({ kind: "status", token, node: options.nodeName, state, isDc, loadPerCore });
   }
 
   #order(order: LocalOrder, token: string | null): void {

@@ -170,6 +170,7 @@ export const GROUP_MESSAGES = [
     node: text,
     state: text,
     isDc: z.boolean(),
+    loadPerCore: z.number().nonnegative().optional(),
   }),
   message("local", "engine", "Delete history on a node, fail a resource there, or probe anew", {
     to,

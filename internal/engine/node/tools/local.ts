@@ -113,6 +113,8 @@ export interface ControllerStatus {
   /** S_IDLE, S_TRANSITION_ENGINE, S_POLICY_ENGINE, S_INTEGRATION, S_NOT_DC, S_PENDING, S_STARTING … */
   state: string;
   isDc: boolean;
+  /** The load of the node's machine; absent from an engine of 0.6.0 or earlier. */
+  loadPerCore?: number | undefined;
 }
 
 // --- Attributes -----------------------------------------------------------------------------

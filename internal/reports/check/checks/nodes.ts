@@ -31,6 +31,22 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
       })),
   },
   {
+    id: "node-slow",
+    title: "a node that is too busy to answer the check in time",
+    basis: "observed",
+    severity: "warning",
+    trait: "incomplete",
+    find: ({ silent }) =>
+      silent
+        .filter(({ cause }) => cause === "slow")
+        .map(({ node, loadPerCore = 0 }) => ({
+          subject: node,
+          nodes: [node],
+          text: say("node-slow.text", { node, load: loadPerCore.toFixed(1) }),
+          fix: "top",
+        })),
+  },
+  {
     id: "node-unauthorized",
     title: "a node that this one is not authenticated to",
     basis: "observed",

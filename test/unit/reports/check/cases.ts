@@ -476,6 +476,7 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["pair-without-delay", { nodes: 2 }, "pcs stonith update fence pcmk_delay_base=node1:10s"],
   ["node-silent", { silent: "unreachable" }],
+  ["node-slow", { silent: "slow" }],
   ["node-unauthorized", { silent: "unauthorized" }, "pcs host auth node2"],
   ["node-older", { silent: "older" }],
   ["version-differs", { report: { version: "1.1.0" } }],

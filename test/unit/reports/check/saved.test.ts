@@ -80,6 +80,12 @@ test("a new fault is soon looked at again, an old one later, and an old result i
   expect(after([], BEFORE, {}, 3_600_000)).toEqual(["unknown", false]);
 });
 
+test("a slow node is not asked again that soon", () => {
+  const slow = found("node-slow", { trait: "incomplete" });
+  expect(after([slow], BEFORE, {}, 8_000)).toEqual(["warning", true]);
+  expect(after([slow], BEFORE, {}, 40_000)).toEqual(["warning", false]);
+});
+
 test("a node that did not answer is asked again sooner than other faults are looked at", () => {
   expect(after([SILENT], BEFORE, {}, 8_000)).toEqual(["warning", false]);
   expect(after([found("disk-space", {})], BEFORE, {}, 8_000)).toEqual(["warning", true]);
