@@ -33,6 +33,11 @@ async function choose(argv0: string, words: string[]): Promise<number> {
     out(`muster ${VERSION}\n`);
     return 0;
   }
+  if (first === "status") {
+    // Before its code is loaded, which is half of its work.
+    const code = await (await import("../internal/host/os/mod.ts")).statusInOwnSession(words);
+    if (code !== null) return code;
+  }
   if (commandNamed(first) !== undefined) return run(words.slice(1), first);
   errOut((await import("./unknown-command.ts")).unknownCommand(first, words.slice(1)));
   return 1;

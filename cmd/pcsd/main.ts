@@ -14,7 +14,7 @@ import { PCS_VERSION, settingsText } from "../../internal/foundations/base/mod.t
 import { capabilities, isPair } from "../../internal/frontends/api/mod.ts";
 import { keepHeapSmall, notifySupervisor } from "../../internal/host/daemon/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
-import { underRoot } from "../../internal/host/os/mod.ts";
+import { giveSessionOwnPriority, underRoot } from "../../internal/host/os/mod.ts";
 
 const USAGE = `Usage: pcsd [--help | --version [--full]]
 
@@ -68,6 +68,7 @@ export async function main(argv: string[]): Promise<number> {
   }
   process.umask(0o077);
   keepHeapSmall();
+  giveSessionOwnPriority();
   using opened = new DisposableStack();
   try {
     await start(opened);

@@ -20,6 +20,7 @@ import {
 } from "../../internal/command-support/status/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
+import { takePriority } from "../../internal/host/os/mod.ts";
 import { type Overview, VERDICT_CODES, verdictOf } from "../../internal/reports/status/mod.ts";
 
 import { nagiosLines } from "./nagios.ts";
@@ -81,6 +82,7 @@ async function showStatus({
   wait,
   _: [name],
 }: Given<typeof OPTIONS>): Promise<number> {
+  takePriority("status");
   const narrow: Narrow = async (whole) =>
     name === undefined ? [whole, []] : (await import("./service.ts")).ofService(whole, name);
   if (!/^\d{1,7}$/.test(wait ?? "0")) throw new UsageError("--wait takes a number of seconds");

@@ -134,7 +134,7 @@ async function complaintOf(
 }
 
 export function run(request: SpawnRequest): Promise<SpawnResult> {
-  return new Promise((done) => spawn.run(request, done));
+  return new Promise((done) => spawn.run({ keepsPriority: true, ...request }, done));
 }
 
 /** An agent gets the values that cibsecret keeps out of the CIB, and its complaint goes to all who may read the CIB. */

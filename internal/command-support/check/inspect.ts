@@ -4,7 +4,7 @@ import { runOnCopy } from "../../administration/pcs/mod.ts";
 import type { Site } from "../../administration/work/mod.ts";
 import { ok } from "../../foundations/base/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { rootPrefix } from "../../host/os/mod.ts";
+import { rootPrefix, takePriority } from "../../host/os/mod.ts";
 import {
   assumptionsOf,
   type Cluster,
@@ -181,6 +181,7 @@ export const LIVE_SITE: Site = {
 
 /** What `muster look recheck` does for the status. */
 export async function recheck(): Promise<boolean> {
+  takePriority("check");
   const source = await liveSource();
   if (!source.ok || source.value.kind !== "muster") return false;
   await inspect(source.value, { reuses: true });

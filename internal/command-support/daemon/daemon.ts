@@ -2,7 +2,12 @@ import { ExitCode } from "../../foundations/base/mod.ts";
 import type { AgentHost } from "../../host/agents/mod.ts";
 import type { DaemonLog } from "../../host/daemon/mod.ts";
 import { keepHeapSmall, lockMachine, unheededVariables } from "../../host/daemon/mod.ts";
-import { readDefaults, useClusterUmask, within } from "../../host/os/mod.ts";
+import {
+  giveSessionOwnPriority,
+  readDefaults,
+  useClusterUmask,
+  within,
+} from "../../host/os/mod.ts";
 import { errOut } from "../program/mod.ts";
 import { machineAgents } from "./agents.ts";
 import type { Settings } from "./environment.ts";
@@ -33,6 +38,7 @@ export async function asDaemon(
   const { log } = logging;
   for (const line of unheededVariables(settings)) log.write("warning", line);
   keepHeapSmall();
+  giveSessionOwnPriority();
   const agents = machineAgents(logging);
   try {
     return await run({ settings, log, agents });

@@ -144,7 +144,9 @@ async function reloadOne(
   });
   const { value: env, faults } = environmentWithSecrets(plain);
   if (faults[0] !== undefined) return faults[0];
-  const ran = await run({ argv: [...found.argv, "reload"], env, timeoutMs: RELOAD_MS });
+  const argv = [...found.argv, "reload"];
+  // An agent may reload a service by starting it again.
+  const ran = await run({ argv, env, timeoutMs: RELOAD_MS, keepsPriority: false });
   const secrets = Object.keys(env).flatMap((key) => (env[key] === plain[key] ? [] : env[key]!));
   return ran.outcome === "exited" && ran.code === 0
     ? null

@@ -10,7 +10,13 @@ import {
 } from "../../frontends/api/mod.ts";
 import { toSyslog, withFileHistory } from "../../host/daemon/mod.ts";
 import { disk, writeKeepingAccess } from "../../host/files/mod.ts";
-import { giveToCluster, lookUpAccount, lowerSession, NICE, underRoot } from "../../host/os/mod.ts";
+import {
+  giveToCluster,
+  lookUpAccount,
+  lowerSession,
+  nicely,
+  underRoot,
+} from "../../host/os/mod.ts";
 import { errOut } from "../program/mod.ts";
 import { briefly, isLocked } from "./closed-accounts.ts";
 
@@ -46,7 +52,7 @@ export async function run(
   { timeout = COMMAND_TIMEOUT_MS, share }: RunOptions = {},
 ): Promise<CommandResult> {
   try {
-    const child = Bun.spawn(share === "low" ? [...NICE, ...argv] : argv, {
+    const child = Bun.spawn(share === "low" ? [...nicely(), ...argv] : argv, {
       detached: share !== undefined,
       stdin: new Blob([stdin]),
       stdout: "pipe",

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { ownCommand } from "../../host/agents/mod.ts";
 import { callEngine } from "../../host/clients/mod.ts";
-import { Paths, underRoot } from "../../host/os/mod.ts";
+import { Paths, takePriority, underRoot } from "../../host/os/mod.ts";
 import { finding, judge, type Overview, rowOf, verdictOf } from "../../reports/status/mod.ts";
 import {
   ageOf,
@@ -59,6 +59,7 @@ export async function readCheckedOverview(): Promise<Overview> {
 
 /** The engine runs this as root, when somebody has asked for a check. */
 export async function refreshCheck(): Promise<boolean> {
+  takePriority("check");
   return !isDue(await readOverview()) || checkHere();
 }
 

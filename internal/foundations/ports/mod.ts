@@ -53,6 +53,8 @@ export interface SpawnRequest {
   timeoutMs: number;
   /** At the timeout only the process itself is killed. */
   sparesChildren?: boolean;
+  /** It is the cluster's own work, and starts no service: a raised priority of ours passes to it. */
+  keepsPriority?: boolean;
   /** Called with the process's number once it runs. */
   onStart?: (pid: number) => void;
 }

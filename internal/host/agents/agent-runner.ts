@@ -139,6 +139,7 @@ function runFence(
     cwd: workingFolder(),
     stdin,
     timeoutMs: run.timeoutMs,
+    keepsPriority: true,
   };
   return spawn.run(request, (result) => done(outcomeOf(result)));
 }

@@ -2,6 +2,7 @@ import { fchownSync } from "node:fs";
 import { constants } from "node:os";
 import type { Cancel, Spawn, SpawnRequest, SpawnResult } from "../../foundations/ports/mod.ts";
 import { clock, within } from "../os/clock.ts";
+import { withoutPriority } from "../os/priority.ts";
 import { isZombie } from "../os/process-stat.ts";
 import { withAgentLimits } from "./child-limits.ts";
 import { withoutOomProtection } from "./oom-protection.ts";
@@ -53,10 +54,14 @@ function runOnce(request: SpawnRequest, done: (result: SpawnResult) => void): Ca
   try {
     while (pipes.length < 2) pipes.push(new OutputPipe());
     const [stdout, stderr] = [pipes[0]!.inlet, pipes[1]!.inlet];
-    const begin = (stdin?: number): Child =>
+    const withPriority = (stdin?: number): Child =>
       withAgentLimits(stderr, () =>
         withoutOomProtection(() => start(request, stdin, stdout, stderr)),
       );
+    const begin = (stdin?: number): Child =>
+      request.keepsPriority === true
+        ? withPriority(stdin)
+        : withoutPriority(() => withPriority(stdin));
     child = request.stdin === undefined ? begin() : withInputPipe(request.stdin, begin);
   } catch (error) {
     for (const pipe of pipes) pipe.close();

@@ -6,10 +6,16 @@ export { readDefaults } from "./defaults-file.ts";
 export { errnoOf, errnoText } from "./errno-text.ts";
 export { textOrEmpty } from "./file-text.ts";
 export { adoptZone, localZone } from "./libc-zone.ts";
-export { lowerSession, NICE } from "./low-priority.ts";
 export { givenMachineName } from "./machine-name.ts";
 export { clusterOwner, giveToCluster } from "./ownership.ts";
 export { Paths, rootPrefix, underRoot } from "./paths.ts";
+export {
+  giveSessionOwnPriority,
+  lowerSession,
+  nicely,
+  statusInOwnSession,
+  takePriority,
+} from "./priority.ts";
 export { statFields } from "./process-stat.ts";
 export { random } from "./random.ts";
 export { forgetZone, localNow, localOffset } from "./time-zone.ts";
