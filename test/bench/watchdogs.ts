@@ -1,28 +1,11 @@
 /** The outage when a node of `muster init`'s clusters loses power, and that of the originals with sbd and the same watchdog. For table.ts. */
-import { lab, must } from "../lab/harness/machines.ts";
+import { lab } from "../lab/harness/machines.ts";
 import { withPackages } from "../lab/harness/more-packages.ts";
 import { makeMachines } from "../lab/harness/services.ts";
-import { addHardware, removeHardware, WATCHDOG } from "../lab/harness/watchdogs/hardware.ts";
-import { ORIGINAL_IN_A_CONTAINER } from "../lab/harness/watchdogs/original.ts";
+import { addHardware, removeHardware } from "../lab/harness/watchdogs/hardware.ts";
+import { setUpOriginals } from "../lab/harness/watchdogs/original.ts";
 import { initProven } from "../lab/harness/watchdogs/proven.ts";
 import { outage, startWithAddress } from "./fence-devices.ts";
-
-/** The original's sbd wants the quorum device to decide within the watchdog's timeout. */
-const ORIGINAL_DEVICE = "timeout=4000 sync_timeout=8000 model net algorithm=ffsplit host=node3";
-
-function setUpOriginals(nodes: string[]): void {
-  must("node1", `pcs cluster setup test ${nodes.join(" ")}`);
-  if (nodes.length === 2) {
-    // Debian's package has made its certificates already.
-    must("node3", "pcs qdevice start net");
-    must("node1", `pcs quorum device add ${ORIGINAL_DEVICE}`);
-  }
-  must(
-    "node1",
-    `pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=10 watchdog=${WATCHDOG} --no-watchdog-validation`,
-  );
-  for (const node of nodes) must(node, ORIGINAL_IN_A_CONTAINER);
-}
 
 /** In seconds. The third machine is the arbitrator of a pair. */
 export async function watchdogOutage(stack: "local" | "reference", count: 2 | 3): Promise<number> {

@@ -381,6 +381,12 @@ export const PROGRAMS: Program[] = [
     runs: [LOCAL],
   },
   {
+    file: "stress/overload.ts",
+    about:
+      "ten minutes in which programs on the nodes take the processors, the disk and the memory: no reset, no move, and a prompt `muster status`; also the originals with sbd",
+    runs: [LOCAL],
+  },
+  {
     file: "stress/edges.ts",
     about:
       "stalled disks, a slow scheduler, restarts of systemd and D-Bus, an engine that stands still, rotated logs, init scripts, clocks, secrets, alerts",
