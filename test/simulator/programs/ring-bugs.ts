@@ -137,8 +137,8 @@ export const RING_BUGS: readonly Bug[] = [
     file: "ring/member/key-change.ts",
     from: "this.awaited.length === 0",
     to: "true",
+    // Mostly a healthy node leaves. A ring without a key takes signed packets, and then never gets into step.
     ring: "changes",
-    says: "healthy-left",
   },
   {
     name: "only-link-closed-at-once",
