@@ -34,7 +34,7 @@ if (!canShrink)
 test.skipIf(!canShrink)(
   "after a burst of large messages, the ring is small again, and its code is still locked",
   async () => {
-    const rings = new Rings({ net: 88, count: 2, transport: "knet" });
+    const rings = new Rings({ net: 102, count: 2, transport: "knet" });
     const megabytes = (field: string): number => {
       const status = readFileSync(`/proc/${rings.processes.get(1)!.pid}/status`, "utf8");
       return Number.parseInt(status.split(`${field}:`)[1]!, 10) / 1024;

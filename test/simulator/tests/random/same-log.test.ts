@@ -5,7 +5,7 @@ import { hashOfLog } from "../../programs/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/simulator/programs/hash.ts` prints the new one. */
-const HASH = "636dcdcc433181775aeac58cb00185841496ec8322726df7692c996581bd0ebb";
+const HASH = "073f59c8f32483389366db71bee5bdc36c46aa884c0287ef4de30e050c4f329c";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
