@@ -34,6 +34,7 @@ async function choose(argv0: string, words: string[]): Promise<number> {
     return 0;
   }
   if (first === "status") {
+    resetChildSignal();
     // Before its code is loaded, which is half of its work.
     const code = await (await import("../internal/host/os/mod.ts")).statusInOwnSession(words);
     if (code !== null) return code;

@@ -16,6 +16,7 @@ import {
   lowerSession,
   nicely,
   underRoot,
+  withoutPriority,
 } from "../../host/os/mod.ts";
 import { errOut } from "../program/mod.ts";
 import { briefly, isLocked } from "./closed-accounts.ts";
@@ -73,12 +74,16 @@ export async function* follow(
   environment: Record<string, string>,
   signal: AbortSignal,
 ): AsyncGenerator<string> {
-  await using child = Bun.spawn(["muster", "look", "follow"], {
-    env: { ...process.env, ...environment },
-    stdin: "pipe",
-    signal,
-    killSignal: "SIGKILL",
-  });
+  // An open page must not go ahead of the services.
+  await using child = withoutPriority(() =>
+    Bun.spawn(["muster", "look", "follow"], {
+      env: { ...process.env, ...environment },
+      stdin: "pipe",
+      detached: true,
+      signal,
+      killSignal: "SIGKILL",
+    }),
+  );
   let rest = "";
   for await (const text of child.stdout.pipeThrough(new TextDecoderStream())) {
     const lines = (rest + text).split("\n");

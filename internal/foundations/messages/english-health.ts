@@ -91,6 +91,7 @@ export const ENGLISH_HEALTH = {
   "address-maybe-cut-off.next": "Repair the link, or let the address follow its network.",
   "node-slow.effect":
     "It is still a member, but its agents, fence devices and files were not checked.",
-  "node-slow.next": "To see what keeps it busy, run this on that node:",
+  "node-slow.next":
+    "If this lasts, make sure that TCP port 2224 is open there. To see what keeps it busy, run this on that node:",
   "node-slow.text": "{node} is slow to answer, at a load of {load} for each core",
 } as const;

@@ -15,6 +15,7 @@ export {
   nicely,
   statusInOwnSession,
   takePriority,
+  withoutPriority,
 } from "./priority.ts";
 export { statFields } from "./process-stat.ts";
 export { random } from "./random.ts";

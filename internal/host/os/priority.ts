@@ -16,6 +16,8 @@ const Nice = {
   low: 10,
 } as const;
 
+const PASSED_ON = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
+
 /** Goes before a command that is to take the processors only as far as nobody else wants them. */
 export function nicely(): string[] {
   return ["nice", "-n", String(Nice.low - Math.min(getPriority(), Nice.ordinary))];
@@ -46,15 +48,27 @@ export function takePriority(job: "status" | "check"): void {
 export async function statusInOwnSession(words: string[]): Promise<number | null> {
   if (loadavg()[0]! < 2 * availableParallelism() || process.getuid?.() !== 0) return null;
   if (!mayRaise() || leadsSession() || !import.meta.url.includes("$bunfs")) return null;
-  const child = Bun.spawn([process.execPath, ...words], {
-    stdio: ["inherit", "inherit", "inherit"],
-    detached: true,
-  });
+  // One that waits is in no hurry, and would outlive a SIGKILL of this process.
+  if (words.some((word) => word.startsWith("--wait"))) return null;
+  const child = inOwnSession([process.execPath, ...words]);
+  if (child === null) return null;
   setSession(child.pid, Nice.status);
   setThread(child.pid, Nice.status);
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
-    process.on(signal, () => child.kill(signal));
-  return child.exited;
+  for (const signal of PASSED_ON) process.on(signal, () => child.kill(signal));
+  const code = await child.exited;
+  for (const signal of PASSED_ON) process.removeAllListeners(signal);
+  // A calling script stops only if its command ends by the signal.
+  if (child.signalCode !== null) process.kill(process.pid, child.signalCode);
+  return code;
+}
+
+/** Null if the machine has no room for another process. */
+function inOwnSession(argv: string[]): Bun.Subprocess | null {
+  try {
+    return Bun.spawn(argv, { stdio: ["inherit", "inherit", "inherit"], detached: true });
+  } catch {
+    return null;
+  }
 }
 
 /** A process inherits the priority of the thread that starts it, and would pass it on to a service. */
