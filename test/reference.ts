@@ -5,7 +5,6 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { nodeEndpoints } from "../internal/engine/node/mod.ts";
-import { CORRECTIONS } from "../internal/engine/scheduler/mod.ts";
 import { Limits } from "../internal/foundations/base/mod.ts";
 import {
   CLUSTER_OPTIONS,
@@ -85,17 +84,6 @@ function limitTables(): string {
     .join("\n");
 }
 
-function correctionLists(): string {
-  return byTopic("internal/engine/scheduler/corrections.ts")
-    .map(([topic, entries]) => {
-      const items = entries.map(
-        ([key]) => `* ${CORRECTIONS[key as keyof typeof CORRECTIONS][0]}\n`,
-      );
-      return `### ${topic}\n\n${items.join("")}`;
-    })
-    .join("\n");
-}
-
 function amount(limit: number | object): string {
   if (typeof limit === "object")
     return Object.entries(limit)
@@ -134,7 +122,6 @@ export function generatedParts(): Record<string, string> {
     findings: findingLists(),
     lab: programTable(),
     limits: limitTables(),
-    corrections: correctionLists(),
     pcsd: byRight("routes", rightsOf(pcsdRoutes)),
     run_pcs: byRight("commands", Object.entries(runPcsCommands)),
     site: byRight("routes", rightsOf(siteRoutes)),

@@ -6,7 +6,7 @@ type Row = readonly [muster: string, pacemaker: string, test: string];
 
 /**
  * Every way in which muster's scheduler decides differently from Pacemaker's. Code asks for one by its name:
- * `ws.corrects.bundleTickets`. `bun test/reference.ts` writes the manual's list from the first column.
+ * `ws.corrects.bundleTickets`. The manual names only those that an administrator is likely to notice.
  */
 export const CORRECTIONS = {
   // Resources that may still be running or promoted

@@ -2,7 +2,6 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { CORRECTIONS } from "../../../internal/engine/scheduler/mod.ts";
 import { Limits } from "../../../internal/foundations/base/mod.ts";
 import { byTopic, generatedPages, generatedParts, INNER_LIMITS, MANUAL } from "../../reference.ts";
 
@@ -23,7 +22,7 @@ test("every generated table stands on a page", () => {
   expect(Object.keys(parts).filter((name) => !all.includes(`generated: ${name} `))).toEqual([]);
 });
 
-test("every limit is explained, and has a row unless it is an inner one; every correction is listed", () => {
+test("every limit is explained, and has a row unless it is an inner one", () => {
   const comments = byTopic("internal/foundations/base/limits.ts").flatMap(([, entries]) => entries);
   expect(comments.filter(([, text]) => text !== "").map(([name]) => name)).toEqual(
     Object.keys(Limits),
@@ -32,8 +31,6 @@ test("every limit is explained, and has a row unless it is an inner one; every c
     ([, name]) => name,
   );
   expect([...rows, ...INNER_LIMITS].sort()).toEqual(Object.keys(Limits).sort());
-  const texts = Object.values(CORRECTIONS).map(([text]) => text);
-  expect(texts.filter((text) => !parts["corrections"]!.includes(text))).toEqual([]);
 });
 
 test("every file that opens a socket to others is listed", () => {
