@@ -109,9 +109,6 @@ test("the guides that run in a sandbox", async () => {
         sections: /^(Check|Preview|Stop, start|Move|Undo)/,
         rules: {
           "muster move web": { before: () => runOn("node2") },
-          "pcs config checkpoint restore": {
-            skip: "which configuration has that number is chance",
-          },
         },
       },
     ],
