@@ -331,7 +331,7 @@ export const CORRECTIONS = {
     "simulator/tests/remote/stranded",
   ],
   orderCycles: [
-    "A cycle of orders through a remote node, a guest or an unfencing is broken if that lets everything run: see [ordering cycles](remote-reference.md#ordering-cycles).",
+    "A cycle of orders through a remote node, a guest or an unfencing is broken if that lets everything run.",
     "It stands still, and recovers nothing in the cycle.",
     "simulator/tests/remote/circles",
   ],
