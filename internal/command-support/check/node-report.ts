@@ -80,7 +80,7 @@ export async function nodeReport(
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),
-      unitStates(plan, budgetMs),
+      unitStates(plan, budgetMs, answers),
       answers.validate(plan.validations, deadline),
       testConfigs(plan.configTests, budgetMs),
       volumeSpaces(plan.volumes, budgetMs),

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { rootPrefix, within } from "../../host/os/mod.ts";
 import type { NodePlan, NodeReport, Starter } from "../../reports/check/mod.ts";
 import { installed } from "../packages/mod.ts";
+import type { GoodAnswers } from "./good-answers.ts";
 
 /** The settings by which one unit starts another. `Triggers` is that of a socket, a timer or a path. */
 const STARTS = ["Wants", "Requires", "BindsTo", "Upholds", "Triggers"];
@@ -38,6 +39,11 @@ export interface ShownUnit {
   stateFolders: string[];
   /** The file from which a generator has made it, such as a Quadlet's. */
   source: string | undefined;
+}
+
+interface Start {
+  started: string;
+  starter: Starter;
 }
 
 type Show = (names: readonly string[]) => Promise<Map<string, ShownUnit>>;
@@ -91,6 +97,7 @@ function unquoted(word: string): string {
 export async function unitStates(
   { units, resourceUnits, rivalUnits }: Pick<NodePlan, "units" | "resourceUnits" | "rivalUnits">,
   timeoutMs: number,
+  answers: Pick<GoodAnswers, "faults">,
   show = showUnits,
 ): Promise<NodeReport["units"]> {
   const existing = [...(await show(units))].filter(([, { load }]) => load !== "not-found");
@@ -98,7 +105,10 @@ export async function unitStates(
     ([name, { load }]) => load === "loaded" && rivalUnits.includes(name),
   );
   const ids = watched.map(([, { id }]) => id);
-  const starters = await within(timeoutMs, startersOf(ids, resourceUnits, show));
+  // The walk through all units of the boot costs as much as the rest of the check.
+  const starts = await answers.faults(`what starts ${ids} beside ${resourceUnits}`, () =>
+    within(timeoutMs, startsOf(ids, resourceUnits, show)),
+  );
   return Object.fromEntries(
     existing.map(
       ([name, { id, enabled, hasExited, after, sparesProcesses, source, runsAtStart }]) => [
@@ -111,7 +121,7 @@ export async function unitStates(
           ...(source && { source }),
           ...(runsAtStart && { runsAtStart }),
           ...(id !== name && { aliasOf: id }),
-          starters: starters?.get(id) ?? [],
+          starters: starts.filter(({ started }) => started === id).map(({ starter }) => starter),
         },
       ],
     ),
@@ -122,12 +132,8 @@ export async function unitStates(
  * Follows what the boot starts, and then what each resource's unit does. `WantedBy=` of the watched units would not do:
  * systemd unloads a stopped resource's unit, and forgets its wishes with it.
  */
-async function startersOf(
-  watched: string[],
-  resourceUnits: string[],
-  show: Show,
-): Promise<Map<string, Starter[]>> {
-  const found = new Map<string, Starter[]>(watched.map((id) => [id, []]));
+async function startsOf(watched: string[], resourceUnits: string[], show: Show): Promise<Start[]> {
+  const found: Start[] = [];
   const seen = new Set(watched);
   for (const resourceUnit of watched.length > 0 ? [null, ...resourceUnits] : []) {
     let next = [resourceUnit ?? "default.target"];
@@ -138,7 +144,8 @@ async function startersOf(
       next = [];
       for (const { id, starts } of level)
         for (const { unit, by } of starts) {
-          if (unit !== own) found.get(unit)?.push({ unit: id, by, resourceUnit });
+          if (unit !== own && watched.includes(unit))
+            found.push({ started: unit, starter: { unit: id, by, resourceUnit } });
           if (!seen.has(unit) && !PASSIVE.test(unit)) next.push(unit);
           seen.add(unit);
         }

@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { validate } from "../../../../internal/command-support/check/agents.ts";
 import { askDevices } from "../../../../internal/command-support/check/devices.ts";
 import { GoodAnswers } from "../../../../internal/command-support/check/good-answers.ts";
+import { parseUnit, unitStates } from "../../../../internal/command-support/check/units.ts";
 import { SECRETS_FOLDER, sumOf } from "../../../../internal/host/agents/mod.ts";
 import { clusterOf } from "../../../../internal/reports/check/mod.ts";
 import { inputOf } from "./cases.ts";
@@ -86,4 +87,29 @@ test("a validation that fails is disproved by a run on that node, until it has p
   expect(await counts(6, false)).toBe(false);
   await counts(0, false);
   expect(await counts(6, false)).toBe(true);
+});
+
+test("a repeated check follows the boot's units again only after a find, or for another service", async () => {
+  const { working } = clusterOf(inputOf({}));
+  const startersOf = (unit: string, wanted: string, reuses: boolean) =>
+    inRoot(async () => {
+      const show = async (names: readonly string[]) =>
+        new Map(
+          names.map((name) => {
+            const wants = name === "default.target" ? wanted : "";
+            return [name, parseUnit(`Id=${name}\nLoadState=loaded\nWants=${wants}`)];
+          }),
+        );
+      const answers = new GoodAnswers(working, "node1", reuses);
+      const plan = { units: [unit], rivalUnits: [unit], resourceUnits: [] };
+      const units = await unitStates(plan, 60_000, answers, show);
+      answers.save();
+      return units[unit]!.starters!.length;
+    });
+  expect(await startersOf("a.service", "", false)).toBe(0);
+  expect(await startersOf("a.service", "a.service", true)).toBe(0);
+  expect(await startersOf("b.service", "b.service", true)).toBe(1);
+  expect(await startersOf("b.service", "b.service", true)).toBe(1);
+  expect(await startersOf("b.service", "", true)).toBe(0);
+  expect(await startersOf("b.service", "b.service", false)).toBe(1);
 });

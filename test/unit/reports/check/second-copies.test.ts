@@ -20,6 +20,7 @@ async function findingsFor(resources: string, settings: Record<string, string>):
   const units = await unitStates(
     planFor(clusterOf(inputOf({ resources })).working, "node1"),
     60_000,
+    { faults: async (_, ask) => (await ask()) ?? [] },
     show,
   );
   return inspected({ resources, report: { units } })
