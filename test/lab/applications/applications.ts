@@ -291,7 +291,8 @@ function rights(): string {
     ensure(!(asked + looked).includes("/etc/nginx"), asked + looked);
     return [sync.out, asked, looked];
   });
-  said.push(on("node1", CHECK_ALL).out, run("muster sync nginx --yes --json"));
+  // An earlier check may have moved nginx away, and a first sync from an idle node needs --force.
+  said.push(on("node1", CHECK_ALL).out, run("muster sync nginx --yes --json --force"));
   said.push(run("muster incident part"));
   said.push(
     ...NODES.map(
