@@ -268,6 +268,10 @@ describe("random faults", () => {
     expect(simulate({ seed: script.seed, script }).violations).toEqual([]);
   });
 
+  test("the instance on a living node that was said to be off may end untold", () => {
+    expect(simulate({ seed: 1_799_057_795, faults: 12 }).violations).toEqual([]);
+  });
+
   test("a change that is erased before a stalled disk lets it be acknowledged is not lost", () => {
     const lines = [
       "at 20000: disk node1 stalled for 15000",

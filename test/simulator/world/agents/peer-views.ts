@@ -205,6 +205,8 @@ export class PeerViews {
           ? "running"
           : "stopped";
       this.#wrong(resource, node, peer, `takes it for ${belief} at rest`);
+      // The cluster was told that this machine is off, so it will not report the real end of its instance.
+      if (world.undead.has(peer)) continue;
       if (runs) view.running.set(peer, this.#of(resource, peer).starts);
       else view.running.delete(peer);
       view.promoted[leads ? "add" : "delete"](peer);
