@@ -80,8 +80,8 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "address-maybe-cut-off.text":
     "客户端可能无法访问地址 {subject}：它所在网络的一条链路已断开，但不清楚断在哪个节点",
   "address-maybe-cut-off.next": "请修复链路，或让该地址跟随它的网络。",
-  "node-slow.effect": "它仍是集群的成员，但它的代理、隔离设备和文件未被检查。",
+  "node-slow.effect": "未能及时检查它的代理、隔离设备和文件。",
   "node-slow.next":
-    "如果持续如此，请确认该节点的 TCP 端口 2224 已开放。要查看是什么让它繁忙，请在该节点上运行：",
+    "它仍是集群的成员，不会因此迁移任何服务。如果负载降低后仍然缓慢，请开放该节点的 TCP 端口 2224。要查看是什么让它繁忙，请在该节点上运行：",
   "node-slow.text": "{node} 响应缓慢，每个核心的负载为 {load}",
 };

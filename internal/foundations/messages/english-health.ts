@@ -89,9 +89,8 @@ export const ENGLISH_HEALTH = {
   "address-maybe-cut-off.text":
     "Clients may not reach {subject}: a link in its network is down, and it is not known on which node",
   "address-maybe-cut-off.next": "Repair the link, or let the address follow its network.",
-  "node-slow.effect":
-    "It is still a member, but its agents, fence devices and files were not checked.",
+  "node-slow.effect": "Its agents, fence devices and files could not be checked in time.",
   "node-slow.next":
-    "If this lasts, make sure that TCP port 2224 is open there. To see what keeps it busy, run this on that node:",
+    "It is still a member, and nothing moves for this. If it stays slow at a low load, open TCP port 2224 there. To see what keeps it busy, run this on that node:",
   "node-slow.text": "{node} is slow to answer, at a load of {load} for each core",
 } as const;

@@ -25,7 +25,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
     effect: NOT_CHECKED,
     next: say("node-silent.next"),
     find: (cluster) =>
-      silent(cluster, "unreachable", (node) => ({
+      silent(withOwnPcsd(cluster), "unreachable", (node) => ({
         text: say("node-silent.text", { node }),
         fix: "systemctl enable --now pcsd",
       })),
@@ -337,6 +337,18 @@ function ofMembers({ reports, working }: Cluster): Survey["reports"] {
 }
 
 /** A node that is offline has a finding for that. */
+/** The node that checks does not ask itself through pcsd. Where the others answer that way, they would not reach it. */
+function withOwnPcsd(cluster: Cluster): Cluster {
+  if (cluster.reports.length < 2) return cluster;
+  const without = cluster.reports.flatMap(({ node, daemons = [] }) => {
+    const units = daemons.map(({ unit }) => unit);
+    return units.includes("pacemaker") && !units.includes("pcsd")
+      ? [{ node, cause: "unreachable" as const, reason: "its pcsd does not run" }]
+      : [];
+  });
+  return { ...cluster, silent: [...cluster.silent, ...without] };
+}
+
 function silent(
   cluster: Cluster,
   cause: Survey["silent"][number]["cause"],

@@ -476,13 +476,18 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["pair-without-delay", { nodes: 2 }, "pcs stonith update fence pcmk_delay_base=node1:10s"],
   ["node-silent", { silent: "unreachable" }],
+  [
+    "node-silent",
+    { report: { daemons: [{ unit: "pacemaker", version: null, domain: null }] } },
+    "systemctl enable --now pcsd",
+  ],
   ["node-slow", { silent: "slow" }],
   ["node-unauthorized", { silent: "unauthorized" }, "pcs host auth node2"],
   ["node-older", { silent: "older" }],
   ["version-differs", { report: { version: "1.1.0" } }],
   [
     "daemon-outdated",
-    { report: { daemons: [{ unit: "pacemaker", version: "0.2.0", domain: "cluster_t" }] } },
+    { report: { daemons: [{ unit: "pcsd", version: "0.2.0", domain: "cluster_t" }] } },
   ],
   [
     "selinux-domain",
