@@ -47,8 +47,11 @@ export class Administrator {
     this.#note(machine.name, `sets ${name}`);
     // A change that is made at once counts as of now, however long the disk holds up the answer.
     const madeAlone = machine.node!.synced && !this.#binding(machine);
+    const losses = machine.engine?.quorumLosses;
     machine.request("cib", body, (answer) => {
-      const quorate = !madeAlone && this.#binding(machine);
+      // One that has waited for the ring may have been made after a loss of quorum, and be answered after the return.
+      const isSameSide = machine.engine?.quorumLosses === losses;
+      const quorate = !madeAlone && isSameSide && this.#binding(machine);
       const word = answer.ok ? "acknowledged" : `refused: ${answer.error.message}`;
       this.#note(machine.name, `${name} ${word}${quorate ? "" : ", no quorum"}`);
       // A side without quorum may have to give up what it was told, as with the originals.

@@ -46,6 +46,8 @@ export class Engine {
   hadQuorum = false;
   /** The last report of quorum that it has read. */
   quorum: RingQuorum | null = null;
+  /** How many of those reports have said that it has none. */
+  quorumLosses = 0;
   /** A broken copy follows each message that it sends. */
   garbles = false;
   /** What kills each of its agents at work, by run. */
@@ -151,7 +153,10 @@ export class Engine {
       return;
     }
     if (event.type === "stop") this.stopping = true;
-    if (event.type === "ring" && event.event.type === "quorum") this.quorum = event.event.quorum;
+    if (event.type === "ring" && event.event.type === "quorum") {
+      this.quorum = event.event.quorum;
+      if (!this.quorum.quorate) this.quorumLosses += 1;
+    }
     for (const effect of this.#effects(event)) {
       if (this.#alive) this.#do(effect);
     }

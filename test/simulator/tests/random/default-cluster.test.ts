@@ -20,6 +20,13 @@ test.each(["lost-primary", "busy-failover", "long-start", "resting-service-fails
   },
 );
 
+test.each([
+  [261_047_152, "notifications end with their DC (L138)"],
+  [261_047_123, "a change that a node without quorum has made is answered after its return"],
+])("seed %d is excused: %s", (seed) => {
+  expect(simulate({ ...DEFAULT, seed }).violations).toEqual([]);
+});
+
 test("seed 1188: a node that returns unfenced is announced beside the stop of another instance", () => {
   expect(simulate({ ...DEFAULT, seed: 1188 }).violations).toEqual([]);
 });

@@ -19,6 +19,8 @@ interface Instance {
   promotedMs: number;
   /** When the cluster last acted on it, looked at it or fenced it. */
   knownMs: number;
+  /** It had ended by then. Only the DC of that time can tell the others, so a later probe is no news. */
+  isKnownGone: boolean;
   /** The same two times, as they were just before its last start. */
   beforeStart: Moments;
   /** Its node has declined the last start that was ordered, because it was being fenced or had no lease. */
@@ -61,7 +63,7 @@ export class PeerViews {
     const cluster = this.#cluster;
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onConfirmed.push((node) => {
-      for (const id of this.#instances.keys()) this.#of(id, node).knownMs = cluster.queue.nowMs;
+      for (const id of this.#instances.keys()) this.#know(id, node, cluster.queue.nowMs);
     });
     cluster.onNote.push((node, text) => {
       const [, resource] = /^(\S+?)(?::\d+)?_start_0 is not carried out/.exec(text) ?? [];
@@ -93,11 +95,18 @@ export class PeerViews {
         last,
         promotedMs: 0,
         knownMs: 0,
+        isKnownGone: false,
         beforeStart,
         isDeclined: false,
         view: null,
       });
     return all.get(node)!;
+  }
+
+  #know(resource: string, node: string, atMs: number): void {
+    const own = this.#of(resource, node);
+    if (!own.isKnownGone) own.knownMs = atMs;
+    own.isKnownGone = !this.#cluster.world.where(resource).includes(node);
   }
 
   #deed(deed: Deed): void {
@@ -106,7 +115,8 @@ export class PeerViews {
     const own = this.#of(resource, node);
     if (action === "notify") return rc === null ? this.#hear(deed, own.view) : undefined;
     if (action === "start" && rc === null) own.beforeStart = momentsOf(own);
-    if (!(Number(meta("interval")) > 0)) own.knownMs = atMs;
+    if (action === "start") own.isKnownGone = false;
+    if (!(Number(meta("interval")) > 0)) this.#know(resource, node, atMs);
     if (rc !== null || !["start", "stop", "promote", "demote"].includes(action)) return;
     own.last = { action, atMs };
     if (action === "promote") own.promotedMs = atMs;
@@ -168,7 +178,10 @@ export class PeerViews {
   #look(): void {
     const cluster = this.#cluster;
     const { nowMs } = cluster.queue;
-    for (const machine of cluster.machines) this.#noteLeader(machine);
+    for (const machine of cluster.machines) {
+      this.#noteLeader(machine);
+      this.#noteReturn(machine);
+    }
     const isAtRest = cluster.machines.every(
       ({ engine, node }) => engine === null || (engine.quorum?.quorate && node!.synced),
     );
@@ -187,6 +200,14 @@ export class PeerViews {
     const dc = `${engine?.pid} ${engine?.quorum?.quorate} ${leader?.name} ${leader?.engine?.pid}`;
     if (this.#leaders.get(name)?.dc !== dc)
       this.#leaders.set(name, { dc, sinceMs: this.#cluster.queue.nowMs });
+  }
+
+  /** A node that has booted replaces its history when it joins, before any probe. */
+  #noteReturn({ name, node, engine, cleanStartMs }: Machine): void {
+    if (!engine?.quorum?.quorate || !node?.synced) return;
+    for (const id of this.#instances.keys())
+      if (this.#of(id, name).knownMs < cleanStartMs)
+        this.#know(id, name, this.#cluster.queue.nowMs);
   }
 
   #compare(resource: string, node: string, view: View): void {
