@@ -327,9 +327,11 @@ export const PROGRAMS: Program[] = [
     file: "remotes/remotes.ts",
     about: "remote nodes under faults, ours and Pacemaker's",
     runs: [
-      // The run with the originals records what their tools print.
-      { name: "remotes-of-originals", words: "reference tools" },
-      LOCAL,
+      {
+        // The run with the originals records what their tools print.
+        script: (program) =>
+          `export LAB_DEB=${PACKAGE}; ${program} reference tools; ${program} local`,
+      },
     ],
   },
   {
