@@ -32,7 +32,8 @@ export class Unrest {
       return;
     }
     if (this.#told) return;
-    const { elapsedMs, schedulerRuns: runs } = this.#cluster;
+    const { elapsedMs, schedulerRuns, writingProbes } = this.#cluster;
+    const runs = schedulerRuns - writingProbes;
     this.#due ??= { atMs: elapsedMs, runs };
     if (this.#cluster.settled()) this.#busySinceMs = null;
     else this.#busySinceMs ??= elapsedMs;

@@ -272,6 +272,12 @@ describe("random faults", () => {
     expect(simulate({ seed: 1_799_057_795, faults: 12 }).violations).toEqual([]);
   });
 
+  test("the scheduler may run for each attribute that a repeated probe writes", () => {
+    expect(simulate({ seed: 261_047_198, independent: true, powerCheck: true }).violations).toEqual(
+      [],
+    );
+  });
+
   test("a change that is erased before a stalled disk lets it be acknowledged is not lost", () => {
     const lines = [
       "at 20000: disk node1 stalled for 15000",

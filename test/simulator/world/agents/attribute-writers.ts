@@ -24,7 +24,9 @@ function writeAtCalls(
   let isOn = true;
   cluster.world.listeners.push((deed) => {
     const value = isOn && deed.rc === null && deed.action !== "meta-data" ? valueAt(deed) : null;
-    if (value !== null) write(cluster, deed.node, `${deed.resource}-called`, value);
+    if (value === null) return;
+    if (deed.action === "monitor" && isOnce(deed)) cluster.writingProbes += 1;
+    write(cluster, deed.node, `${deed.resource}-called`, value);
   });
   return () => {
     isOn = false;
