@@ -7,9 +7,10 @@
  * Two kinds of missing messages are excused, and counted. To show that Corosync by itself loses both,
  * `stock` runs it on all four nodes, with many more large messages.
  *
- * Two rarer faults of Corosync are not excused, and can fail any run on a busy machine. After a merge, a
- * stock node can lose a series of another stock node's messages. After an interrupted synchronization, it
- * can report processes that have ended. In both cases it is the stock client whose record is wrong.
+ * Corosync has rarer faults. A stock node can lose a series of another stock node's messages after a merge, or
+ * a departing node's last message. After an interrupted synchronization, it can report processes that have ended.
+ * So a difference between two stock clients is only counted. One between a stock client and ours fails the run,
+ * although the stock client's record can be the wrong one.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -146,9 +147,12 @@ function compareResidents(a: Recording, b: Recording): string[] {
     count(`${pair}: events in them`, events);
     count(`${pair}: messages begun before a merge, and heard on one side only`, begunEarlier);
   }
-  return stretches
+  const differences = stretches
     .filter(({ agree }) => !agree)
     .map(({ rings }) => `${a.name} and ${b.name} differ between the rings ${rings}`);
+  if (pair.includes("muster")) return differences;
+  count(`${pair}: stretches that differ`, differences.length);
+  return [];
 }
 
 function compareVisitor(visitor: Client): string[] {
