@@ -278,6 +278,20 @@ describe("random faults", () => {
     );
   });
 
+  test("a node that is off may keep its score until the cluster has heard of its fencing", () => {
+    const lines = [
+      "seed 55325462\nreboot 5000\nqdevice ffsplit\npackets\nzone Asia/Shanghai",
+      "at 10000: clock node1 step=18172 for 30000",
+      "at 10000: fence node2",
+      "at 55000: fence node2 tolerance=5",
+      "at 60000: end",
+    ];
+    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+    expect(
+      simulate({ seed: script.seed, script, independent: true, qdevice: true }).violations,
+    ).toEqual([]);
+  });
+
   test("a change that is erased before a stalled disk lets it be acknowledged is not lost", () => {
     const lines = [
       "at 20000: disk node1 stalled for 15000",
