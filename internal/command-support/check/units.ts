@@ -130,16 +130,23 @@ export async function unitStates(
 
 /**
  * Follows what the boot starts, and then what each resource's unit does. `WantedBy=` of the watched units would not do:
- * systemd unloads a stopped resource's unit, and forgets its wishes with it.
+ * systemd unloads a stopped resource's unit, and forgets its wishes with it. Null if nothing was found and an answer is missing.
  */
-async function startsOf(watched: string[], resourceUnits: string[], show: Show): Promise<Start[]> {
+async function startsOf(
+  watched: string[],
+  resourceUnits: string[],
+  show: Show,
+): Promise<Start[] | null> {
+  let isWhole = true;
   const found: Start[] = [];
   const seen = new Set(watched);
   for (const resourceUnit of watched.length > 0 ? [null, ...resourceUnits] : []) {
     let next = [resourceUnit ?? "default.target"];
     let own: string | undefined;
     while (next.length > 0 && seen.size < MOST_UNITS) {
-      const level = [...(await show(next)).values()].filter(({ load }) => load === "loaded");
+      const shown = await show(next);
+      isWhole &&= shown.size > 0;
+      const level = [...shown.values()].filter(({ load }) => load === "loaded");
       own ??= level[0]?.id;
       next = [];
       for (const { id, starts } of level)
@@ -151,5 +158,5 @@ async function startsOf(watched: string[], resourceUnits: string[], show: Show):
         }
     }
   }
-  return found;
+  return isWhole || found.length > 0 ? found : null;
 }

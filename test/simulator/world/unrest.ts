@@ -7,6 +7,8 @@ const MOMENT_MS = 5_000;
 /** How often time alone may have the scheduler run: a few times, and once more in each such while. */
 const RUNS = 3;
 const RUN_EVERY_MS = 300_000;
+/** The probes of four failed resources may each cause a run. More would be a loop. */
+const PROBE_EVERY_MS = 15_000;
 
 /** Watches a long time without faults, which must be one of rest. */
 export class Unrest {
@@ -15,7 +17,7 @@ export class Unrest {
   /** Since when every look has found work under way; null: the last one did not. */
   #busySinceMs: number | null = null;
   /** When rest was due, and how often the scheduler had run by then. */
-  #due: { atMs: number; runs: number } | null = null;
+  #due: { atMs: number; runs: number; probes: number } | null = null;
   #told = false;
 
   constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
@@ -32,15 +34,15 @@ export class Unrest {
       return;
     }
     if (this.#told) return;
-    const { elapsedMs, schedulerRuns, writingProbes } = this.#cluster;
-    const runs = schedulerRuns - writingProbes;
-    this.#due ??= { atMs: elapsedMs, runs };
+    const { elapsedMs, schedulerRuns: runs, writingProbes: probes } = this.#cluster;
+    this.#due ??= { atMs: elapsedMs, runs, probes };
     if (this.#cluster.settled()) this.#busySinceMs = null;
     else this.#busySinceMs ??= elapsedMs;
     if (this.#busySinceMs !== null && elapsedMs - this.#busySinceMs >= MOMENT_MS) {
       this.#tell(`not at rest ${idleMs} ms after a fault was mended`);
     }
-    const often = runs - this.#due.runs;
+    const mostProbes = Math.ceil((elapsedMs - this.#due.atMs) / PROBE_EVERY_MS);
+    const often = runs - this.#due.runs - Math.min(probes - this.#due.probes, mostProbes);
     if (often > RUNS + (elapsedMs - this.#due.atMs) / RUN_EVERY_MS) {
       this.#tell(`the scheduler ran ${often} times although there was nothing to do`);
     }

@@ -336,7 +336,6 @@ function ofMembers({ reports, working }: Cluster): Survey["reports"] {
   return reports.filter(({ node }) => working.nodesByName.get(node)?.isRemote !== true);
 }
 
-/** A node that is offline has a finding for that. */
 /** The node that checks does not ask itself through pcsd. Where the others answer that way, they would not reach it. */
 function withOwnPcsd(cluster: Cluster): Cluster {
   if (cluster.reports.length < 2) return cluster;
@@ -349,6 +348,7 @@ function withOwnPcsd(cluster: Cluster): Cluster {
   return { ...cluster, silent: [...cluster.silent, ...without] };
 }
 
+/** A node that is offline has a finding for that. */
 function silent(
   cluster: Cluster,
   cause: Survey["silent"][number]["cause"],

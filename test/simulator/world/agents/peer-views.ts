@@ -63,7 +63,11 @@ export class PeerViews {
     const cluster = this.#cluster;
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onConfirmed.push((node) => {
-      for (const id of this.#instances.keys()) this.#know(id, node, cluster.queue.nowMs);
+      for (const id of this.#instances.keys()) {
+        // Each fencing is a new occasion to tell the others.
+        this.#of(id, node).isKnownGone = false;
+        this.#know(id, node, cluster.queue.nowMs);
+      }
     });
     cluster.onNote.push((node, text) => {
       const [, resource] = /^(\S+?)(?::\d+)?_start_0 is not carried out/.exec(text) ?? [];

@@ -95,7 +95,7 @@ test("a repeated check follows the boot's units again only after a find, or for 
     inRoot(async () => {
       const show = async (names: readonly string[]) =>
         new Map(
-          names.map((name) => {
+          (wanted === "no answer" && names[0] === "default.target" ? [] : names).map((name) => {
             const wants = name === "default.target" ? wanted : "";
             return [name, parseUnit(`Id=${name}\nLoadState=loaded\nWants=${wants}`)];
           }),
@@ -112,4 +112,6 @@ test("a repeated check follows the boot's units again only after a find, or for 
   expect(await startersOf("b.service", "b.service", true)).toBe(1);
   expect(await startersOf("b.service", "", true)).toBe(0);
   expect(await startersOf("b.service", "b.service", false)).toBe(1);
+  expect(await startersOf("b.service", "no answer", true)).toBe(0);
+  expect(await startersOf("b.service", "b.service", true)).toBe(1);
 });
