@@ -351,7 +351,11 @@ const SURROUNDINGS = `mount -t tmpfs run /run && mkdir /run/dbus &&
 
 const [first, ...names] = process.argv.slice(2);
 if (first === "--in-namespace") {
-  for (const name of names.length > 0 ? names : Object.keys(WALKS)) await walk(name);
+  for (const name of names.length > 0 ? names : Object.keys(WALKS)) {
+    await walk(name);
+    // All nodes share this interface, so those of the next cluster would each find the address running.
+    Bun.spawnSync(["ip", "address", "flush", "dev", "d0", "secondary"]);
+  }
 } else {
   const self = [process.execPath, import.meta.path, "--in-namespace", ...process.argv.slice(2)];
   const child = Bun.spawn(
