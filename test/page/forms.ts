@@ -191,9 +191,8 @@ async function moveAndSwitchOver(user: Administrator, cluster: Cluster): Promise
   await user.go("Dry run");
   await user.agree("pcs resource clear shop");
   await user.page.goto("/ui/services/shop");
-  await user.fill({ "Where to": "to node1" });
   await user.go("Move…");
-  await user.agree("muster move shop node1");
+  await user.agree("muster move shop");
   assert.equal(nodeOf(cluster, "shop-web"), "node1");
 
   await user.add("Add a resource", "Stateful");
