@@ -76,10 +76,10 @@ export class SimulatedCluster {
   readonly fenced: { atMs: number; target: string; by: string; action: string }[] = [];
   /** How often any node's scheduler has run. */
   schedulerRuns = 0;
-  /** How often an agent has written an attribute during a probe. A node repeats its probe for an hour after a failure. */
-  writingProbes = 0;
   /** When one last did: in truth, and by the wall clock of its machine. */
   lastDecision = { atMs: 0, clockMs: 0 };
+  /** How often an agent has written an attribute during a probe. A node repeats its probe for an hour after a failure. */
+  writingProbes = 0;
   fencing: FencingMode = "works";
   /** How long a fencing device takes. */
   fencingMs = FENCE_MS;

@@ -336,7 +336,10 @@ function ofMembers({ reports, working }: Cluster): Survey["reports"] {
   return reports.filter(({ node }) => working.nodesByName.get(node)?.isRemote !== true);
 }
 
-/** The node that checks does not ask itself through pcsd. Where the others answer that way, they would not reach it. */
+/**
+ * Counts the node that checks as silent if its pcsd does not run, since the others cannot reach it then.
+ * It does not ask itself through pcsd, so it would not notice that otherwise.
+ */
 function withOwnPcsd(cluster: Cluster): Cluster {
   if (cluster.reports.length < 2) return cluster;
   const without = cluster.reports.flatMap(({ node, daemons = [] }) => {
