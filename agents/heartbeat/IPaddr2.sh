@@ -256,7 +256,11 @@ ip_start() {
     shared && fail $OCF_ERR_CONFIGURED "a globally unique clone needs unique_clone_address: nodes cannot share an address"
     held && return $OCF_SUCCESS
     # The network may be missing on this node alone, or only for now.
-    find_interface || fail $OCF_ERR_GENERIC "[findif] failed"
+    if ! find_interface; then
+        echo "No network of this node contains $address. Check the address, or set nic and cidr_netmask." >&2
+        # The original's words, which scripts look for.
+        fail $OCF_ERR_GENERIC "[findif] failed"
+    fi
     run_ip link show dev "$nic" >/dev/null 2>&1 ||
         fail $OCF_ERR_GENERIC "Unknown interface [$nic]"
     collision && fail $OCF_ERR_GENERIC "IPv4 address collision $address [DAD]"

@@ -212,6 +212,7 @@ describe.if(hasNamespaces)("IPaddr2", () => {
   test("no route, no interface, no address: refused with a reason", () => {
     const lost = actions(NET, "OCF_RESKEY_ip=172.31.0.1;", "start monitor stop");
     expect(lost).toContain("ocf-exit-reason:[findif] failed");
+    expect(lost).toContain("No network of this node contains 172.31.0.1.");
     expect(lost.match(/\w+=\d/g)).toEqual(["start=1", "monitor=7", "stop=0"]);
     const nic = "OCF_RESKEY_ip=172.31.0.1; OCF_RESKEY_nic=no9;";
     expect(actions(NET, nic, "start")).toContain("Unknown interface [no9]");
