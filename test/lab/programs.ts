@@ -36,6 +36,7 @@ interface Run {
   script?: (program: string) => string;
   /** Without it, the step belongs to the rotation. */
   gate?: Queue;
+  alone?: boolean;
   needs?: Need[];
   /** The step is not run unless each of these variables names a file or folder. */
   outside?: string[];
@@ -101,7 +102,7 @@ export const PROGRAMS: Program[] = [
     file: "reports/pager.ts",
     about:
       "the verdict and the alert during an hour of routine work, and in ten faults; takes no stack",
-    runs: [{ name: "pager-busy", words: "routine 60 --busy" }],
+    runs: [{ name: "pager-busy", words: "routine 60 --busy", alone: true }],
   },
   {
     file: "reports/availability.ts",
@@ -133,7 +134,7 @@ export const PROGRAMS: Program[] = [
         name: "more-health",
         words: "local reloads stacked-interface slow-start dead-back-end power-cut follow-check",
       },
-      { name: "health-busy", words: "local busy-cores" },
+      { name: "health-busy", words: "local busy-cores", alone: true },
     ],
   },
   {
@@ -386,7 +387,7 @@ export const PROGRAMS: Program[] = [
     file: "stress/overload.ts",
     about:
       "ten minutes in which programs on the nodes take the processors, the disk and the memory: no reset, no move, and a prompt `muster status`; also the originals with sbd",
-    runs: [LOCAL],
+    runs: [{ ...LOCAL, alone: true }],
   },
   {
     file: "stress/edges.ts",
@@ -535,7 +536,7 @@ const stepNameOf = (program: Program, run: Run): string =>
   run.name ?? nameOf(program).replace("platforms/", "").replace("/", "-");
 
 function stepOf(program: Program, run: Run): Step {
-  const { words = "", given, script, needs = [], outside = [] } = run;
+  const { words = "", given, script, alone = false, needs = [], outside = [] } = run;
   const path = join("test/lab", program.file);
   const command =
     script?.(path.endsWith(".ts") ? `bun ${path}` : path) ??
@@ -549,6 +550,7 @@ function stepOf(program: Program, run: Run): Step {
     command: given === undefined ? command : `export ${given}; ${command}`,
     needs: [unusable, ...needs],
     outsideData,
+    alone,
   };
 }
 

@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import { $ } from "bun";
 import { choose } from "../lab/harness/checks.ts";
 import { LAB_DIR } from "../lab/harness/machines.ts";
-import { inTurn, RECORD, readPasses, recordRun, rotationTable } from "./rotation.ts";
+import { inTurn, RECORD, readPasses, recordRun, rotationTable, twoAtATime } from "./rotation.ts";
 import { endSteps, runStep } from "./run-steps.ts";
 import type { Step } from "./step.ts";
 import { BUILD, GATE, PREPARE, ROTATION } from "./steps.ts";
@@ -79,7 +79,9 @@ if (!process.exitCode) {
   for (const queues of GATE)
     await Promise.all(queues.map((queue) => runInTurn(queue.filter(isChosen))));
   const minutesLeft = (): number => Number(values.rotate ?? Infinity) - minutes();
-  await runInTurn(inTurn(ROTATION.filter(isChosen), readPasses(), minutesLeft));
+  await twoAtATime(inTurn(ROTATION.filter(isChosen), readPasses(), minutesLeft), (step) =>
+    runInTurn([step]),
+  );
 }
 const what =
   names.length > 0 || isRotating ? "This part of the release check" : "The release check";

@@ -48,6 +48,21 @@ export function* inTurn(
     if ((passes[step.name]?.minutes ?? 0) < minutesLeft()) yield step;
 }
 
+/** Runs two steps at a time, since most of them wait more than they compute. */
+export async function twoAtATime(
+  steps: Iterable<Step>,
+  run: (step: Step) => Promise<void>,
+): Promise<void> {
+  const running = new Set<Promise<unknown>>();
+  for (const step of steps) {
+    if (step.alone) await Promise.all(running);
+    const ended: Promise<unknown> = run(step).then(() => running.delete(ended));
+    running.add(ended);
+    if (step.alone || running.size === 2) await Promise.race(running);
+  }
+  await Promise.all(running);
+}
+
 export function rotationTable(steps: readonly Step[], passes: Passes): string {
   const rows = oldestFirst(steps, passes).map(({ name }) => {
     const { commit = "never", date = "", minutes = "", failed } = passes[name] ?? {};

@@ -107,7 +107,6 @@ const SIMULATIONS: Step[] = [
   { name: "planted-bugs", command: "bun test/simulator/programs/bugs.ts" },
 ];
 
-/** They run one at a time, since many of them judge times or keep the cores busy. */
 export const ROTATION: Step[] = [
   ...labSteps("rotation"),
   ...SIMULATIONS,

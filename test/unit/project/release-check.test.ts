@@ -2,7 +2,7 @@ import { afterAll, expect, test } from "bun:test";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { PROGRAMS } from "../../lab/programs.ts";
-import { inTurn, readPasses, rotationTable, withRun } from "../../release/rotation.ts";
+import { inTurn, readPasses, rotationTable, twoAtATime, withRun } from "../../release/rotation.ts";
 import { runStep } from "../../release/run-steps.ts";
 import { GATE, ROTATION } from "../../release/steps.ts";
 
@@ -55,6 +55,23 @@ test("the rotation begins with what has never passed, and leaves out what does n
     ["new", "old", "recent"],
     ["new"],
   ]);
+});
+
+test("the rotation runs two steps at a time, and nothing beside one that needs all cores", async () => {
+  const steps = ["a", "b", "c", "busy", "d", "e"].map((name) => ({
+    name,
+    command: "",
+    alone: name === "busy",
+  }));
+  const running = new Set<string>();
+  const seen: string[] = [];
+  await twoAtATime(steps, async ({ name }) => {
+    seen.push([...running.add(name)].join("+"));
+    await Bun.sleep(1);
+    running.delete(name);
+  });
+  expect(seen).toEqual(["a", "a+b", "b+c", "busy", "d", "d+e"]);
+  expect(running.size).toBe(0);
 });
 
 test("the rotation's table shows a failure beside the last pass, until the next pass", () => {
