@@ -5,7 +5,8 @@ import type { Step } from "./step.ts";
 
 /** Our programs say SKIPPED, and the test runner counts what it has skipped. */
 const SKIP = /\bSKIPPED\b|^ *[1-9]\d* skip$/m;
-const STEP_LIMIT = "90m";
+/** Ends a step that hangs. The soak takes two hours on busy cores. */
+const STEP_LIMIT = "3h";
 
 /** The steps under way, each with the id of its lab. */
 const running = new Map<Bun.Subprocess, string>();
