@@ -30,10 +30,17 @@ export function findingLists(): string {
   return [...checks, STATE_HEAD, ...states].join("\n");
 }
 
+/** For the findings that share their sentence with another. */
+const DISTINCTIONS: Record<string, string> = {
+  disconnected: "and is a remote or guest node",
+  "idle-replica": "but another replica of its bundle is",
+};
+
 /** The finding's own sentence, with a word in capitals for each value. */
 function meaningOf(kind: keyof typeof FINDINGS, about: FindingRow["about"]): string {
   const subject = { resource: "RESOURCE", node: "NODE", fencing: "NODE", cluster: "NAME" }[about];
-  return english(say(`${kind}.text`, { subject }));
+  const sentence = english(say(`${kind}.text`, { subject }));
+  return kind in DISTINCTIONS ? `${sentence}, ${DISTINCTIONS[kind]}` : sentence;
 }
 
 /** One labelled paragraph for each severity that has entries, the gravest first. */
