@@ -1,6 +1,6 @@
 /**
  * `muster init` and `muster example` on blank machines, as a new user would try them. See harness/checks.ts for its use.
- * The watchdogs are those of sbd/hardware.ts, which really cut a machine's power.
+ * The watchdogs are those of harness/watchdogs/hardware.ts, which really cut a machine's power.
  */
 import { ensure, runChecks } from "../harness/checks.ts";
 import { lab, must, on, Probe, until } from "../harness/machines.ts";

@@ -177,6 +177,9 @@ async function haproxyGuide(): Promise<string[]> {
       "echo net.": { skip: "the lab's haproxy binds all addresses" },
       sysctl: { skip: "the machines share the host's kernel" },
       "muster apply": { add: "--yes", before: () => must("node1", adapt) },
+      "pcs property set stateless": {
+        before: () => must("node1", "pcs property set stateless=true"),
+      },
       // The guide moves an address to a node that has been away.
       "pcs resource move-with-constraint": {
         before: () =>

@@ -8,7 +8,7 @@ import { install, LAB, lab, labAsync, must, on, STATE, until } from "../harness/
 import { allOnline, holderOf, rest } from "../harness/services.ts";
 import { shareDisk } from "../harness/shared-disk.ts";
 import { everywhere, init, NET, NODES } from "../harness/web-service/site.ts";
-import { CHECK_ALL, OF_SERVICES } from "./own-application/finding.ts";
+import { CHECK_ALL, OF_SERVICES, UNANSWERED } from "./own-application/finding.ts";
 import { commandsOf } from "./own-application/guide.ts";
 
 const PACKAGES =
@@ -158,7 +158,7 @@ async function rollingUpgrade(): Promise<void> {
   ensure(!boots().some((each) => before.includes(each)), "a node was not rebooted");
   const raised = NODES.flatMap((node) =>
     warningsIn(readFileSync(join(STATE, `fence/check-${node}`), "utf8")),
-  ).filter(({ kind }) => [...OF_SERVICES, "agent-differs", "node-silent"].includes(kind));
+  ).filter(({ kind }) => [...OF_SERVICES, ...UNANSWERED, "agent-differs"].includes(kind));
   ensure(raised.length === 0, `${raised.map(({ text }) => text)}`);
   ensureSame("/etc/tide/*");
 }
