@@ -50,6 +50,7 @@ interface Program {
 }
 
 const LOCAL: Run = { words: "local" };
+const ALONE: Run = { ...LOCAL, alone: true };
 const EMULATED: Run = { outside: ["KERNEL_DEB"] };
 const WITH_EXECUTABLE: Run = { given: `MUSTER_BIN=${PACKAGED}/muster` };
 const WITH_ORIGINALS: Run = { given: `MUSTER_DEBIAN_ROOT=${ORIGINALS_ROOT}` };
@@ -186,7 +187,7 @@ export const PROGRAMS: Program[] = [
     file: "applications/openstack.ts",
     about:
       "the OpenStack guide with Keystone, Cinder and a compute node, under a client that creates projects and volumes: eleven faults, and two of them also without `independent-recovery`",
-    runs: [{ name: "openstack-failover", words: "local power-loss", gate: "heavy" }, LOCAL],
+    runs: [{ name: "openstack-failover", words: "local power-loss", gate: "heavy" }, ALONE],
   },
   {
     file: "applications/file-server.ts",
@@ -229,7 +230,7 @@ export const PROGRAMS: Program[] = [
     file: "databases/galera.ts",
     about:
       "the guide to Galera under a writing client: a server that is killed or hangs, a full copy after a power loss, and a power cut",
-    runs: [{ name: "galera-failover", words: "local power-loss", gate: "heavy" }, LOCAL],
+    runs: [{ name: "galera-failover", words: "local power-loss", gate: "heavy" }, ALONE],
   },
   {
     file: "databases/stock-databases.ts",
@@ -381,13 +382,13 @@ export const PROGRAMS: Program[] = [
   {
     file: "stress/load.ts",
     about: "many slow stops, thousands of resources, a start after a power cut",
-    runs: [LOCAL],
+    runs: [ALONE],
   },
   {
     file: "stress/overload.ts",
     about:
       "ten minutes in which programs on the nodes take the processors, the disk and the memory: no reset, no move, and a prompt `muster status`; also the originals with sbd",
-    runs: [{ ...LOCAL, alone: true }],
+    runs: [ALONE],
   },
   {
     file: "stress/edges.ts",

@@ -31,7 +31,8 @@ if (isRotating && !(Number(values.rotate) > 0)) {
 }
 const usual = isRotating ? ROTATION : GATE.flat(2);
 const chosen = names.length > 0 ? choose([BUILD, ...GATE.flat(2), ...ROTATION], names) : usual;
-const first = GATE.flat(2).some((step) => chosen.includes(step)) ? [BUILD, PREPARE] : [BUILD];
+const isOneSlowStep = chosen.length === 1 && ROTATION.includes(chosen[0]!);
+const first = isOneSlowStep ? [BUILD] : [BUILD, PREPARE];
 const minutes = (sinceMs = 0): number => Math.ceil((performance.now() - sinceMs) / 60_000);
 /** The rotation's record changes while the steps run, and is committed afterwards. */
 const state = async (): Promise<string> =>
@@ -86,4 +87,6 @@ if (!process.exitCode) {
 const what =
   names.length > 0 || isRotating ? "This part of the release check" : "The release check";
 console.log(`\n${what} has ${process.exitCode ? "FAILED" : "passed"} after ${minutes()} min.`);
+for (const { name, outsideData } of chosen)
+  if (outsideData?.()) console.log(`The optional step ${name} was not run.`);
 if (chosen.some((step) => ROTATION.includes(step))) console.log(`Commit ${RECORD}.`);

@@ -10,7 +10,7 @@ export interface Step {
   needs?: Need[];
   /** Data that are not in the repository. Without them the step is not run, and fails nothing. */
   outsideData?: Need;
-  /** It keeps all cores busy on purpose, so the rotation runs nothing beside it. */
+  /** It keeps all cores busy, so the rotation runs nothing beside it. */
   alone?: boolean;
 }
 

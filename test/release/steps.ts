@@ -38,7 +38,7 @@ export const BUILD: Step = {
   needs: programs("rpmbuild"),
 };
 
-/** Comes before the gate, so that no two of its queues build the same thing at once. The rotation builds what it needs. */
+/** Comes before steps that run side by side, so that no two of them build the same thing at once. */
 export const PREPARE: Step = {
   name: "roots-and-releases",
   command: `root=${ORIGINALS_ROOT}; for name in local reference remote; do test/lab/machines/lab rootfs $name; done
