@@ -39,6 +39,10 @@ export class Devices {
     this.#cluster = cluster;
   }
 
+  get isSwitching(): boolean {
+    return this.underWay.values().some(acts);
+  }
+
   /** Calls back with the agent's exit code, null when it was timed out. */
   run(by: string, run: FenceRun, done: (code: number | null) => void): void {
     const { queue, fencing } = this.#cluster;

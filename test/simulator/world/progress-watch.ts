@@ -142,8 +142,9 @@ export class ProgressWatch {
     if (machines.some(({ engine }) => engine?.paused)) return "an engine stands still";
     if (dc.schedulerLagMs > 0 || queue.nowMs < dc.scheduledUntilMs) return "the scheduler is slow";
     const isBroken = queue.nowMs - this.#fencingBrokeMs <= FENCING_RETRY_MS;
-    if (isBroken && !this.#cluster.isOfInit && isFencingDue(dc))
-      return "the fence devices do not work";
+    // An order that was given can still take effect, even if its node has returned.
+    const isNeeded = isFencingDue(dc) || this.#cluster.devices.isSwitching;
+    if (isBroken && !this.#cluster.isOfInit && isNeeded) return "the fence devices do not work";
     // Its watchdog may be off, so that only the administrator can go on.
     const mayRunServices = ({ name, engine }: Machine): boolean =>
       engine === null && (world.activeOn(name).length > 0 || isMarked(dc, name));

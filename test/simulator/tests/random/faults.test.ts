@@ -292,6 +292,18 @@ describe("random faults", () => {
     ).toEqual([]);
   });
 
+  test("a start may wait for a fence device that hangs, although the node has returned", () => {
+    const lines = [
+      "seed 132716110\nreboot 2000\npower-check",
+      "at 30000: power-device node6 stale off for 6293",
+      "at 30700: fencing hangs for 13062",
+      "at 34200: pause node6 for 888",
+      "at 80000: end",
+    ];
+    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+    expect(simulate({ seed: script.seed, script }).violations).toEqual([]);
+  });
+
   test("a change that is erased before a stalled disk lets it be acknowledged is not lost", () => {
     const lines = [
       "at 20000: disk node1 stalled for 15000",
