@@ -292,6 +292,22 @@ describe("random faults", () => {
     ).toEqual([]);
   });
 
+  test("so may one that has booted, and has not returned to the cluster", () => {
+    const lines = [
+      "seed 132716119\nreboot 15000\nqdevice lms\npackets\nzone Asia/Shanghai",
+      "at 222139: during p/demote+379 power-off node1 for 32570",
+      "at 222139: kill-resource p",
+      "at 231615: heuristics node1 fail takes=12700 for 50028",
+      "at 264448: during p/start+397 fence node2 for 53838",
+      "at 264448: kill-resource p",
+      "at 282277: cut node1 | node2 for 64138",
+      "at 283203: clock node1 step=-108000000 for 96073",
+      "at 294203: end",
+    ];
+    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+    expect(simulate({ seed: script.seed, script, qdevice: true }).violations).toEqual([]);
+  });
+
   test("a start may wait for a fence device that hangs, although the node has returned", () => {
     const lines = [
       "seed 132716110\nreboot 2000\npower-check",

@@ -83,8 +83,8 @@ function keepScores(
   });
   cluster.onScheduled.push((cib) => {
     for (const [node, score] of cib.get("have-quorum") === "1" ? voided : []) {
-      // The device's answer may still wait for the ring.
-      if (!cluster.machine(node).powered) continue;
+      // The device's answer may still wait for the ring, until the node has returned.
+      if (!cluster.machine(node).engine?.hadQuorum) continue;
       const pairs = statesOf(cib, node)
         .filter((state) => Number(state.get("crmd")) > 0)
         .flatMap((state) => transientPairsOf(state));
