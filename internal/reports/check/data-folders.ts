@@ -31,6 +31,8 @@ const LOCAL = /^(ext[234]|xfs|btrfs|zfs|f2fs|jfs|bcachefs|overlay)$/;
 /** Logs, caches, temporary files and the seeds of random numbers. */
 const DISPENSABLE =
   /\/\.?(logs?|cache|te?mp|run|lock|spool\/squid)(\/|$)|[._-](log(\.\d+)?|out|err|run|pid|lock|lck|tmp)$|(cache(\.\w+)?|\/prng_\w+|random.seed)$/i;
+/** A package's folder is often the home of its account, with hidden files such as .psql_history or .erlang.cookie. */
+const OF_THE_ACCOUNT = /^\/\.[^/]+$/;
 /** Many packages put a file into these. */
 const COMMON_STATE = /^\/var\/lib\/(systemd|dpkg|rpm|ucf|misc|alternatives|selinux)$/;
 /** A container gets its host name, its secrets and its settings through mounts too. */
@@ -95,7 +97,9 @@ export function localFolders(
   const isWhollyLocal = (folder: string): boolean =>
     staysBehind(folder) && !watch.mounted.some((each) => isWithin(each, folder));
   const holdsData = (folder: string): boolean =>
-    Iterator.from(packaged.filesIn(folder)).some((path) => !DISPENSABLE.test(path));
+    Iterator.from(packaged.filesIn(folder)).some(
+      (path) => !DISPENSABLE.test(path) && !OF_THE_ACCOUNT.test(path.slice(folder.length)),
+    );
   const declared = [
     ...new Set([
       ...[...watch.named, ...volumes].filter(isWhollyLocal),

@@ -104,6 +104,16 @@ test("of a package's folders, the queue is named, and not the one with a lock, a
   expect(found("/var/mail", "/var/spool/postfix")).toEqual([]);
 });
 
+test.each([
+  [".erlang.cookie", []],
+  [".bash_history", []],
+  [".config/state.db", ["/var/lib/broker"]],
+  ["mail/.subscriptions", ["/var/lib/broker"]],
+])("a package's folder that holds only %s gives %p", (name, expected) => {
+  const packaged = { folders: ["/var/lib/broker"], filesIn: () => [`/var/lib/broker/${name}`] };
+  expect(localFolders(NOTHING, [], MACHINE, packaged)).toEqual(expected);
+});
+
 const at = scratch();
 
 test("a folder holds what is neither empty, nor shipped, nor behind a link or a mount", () => {
