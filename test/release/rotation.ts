@@ -37,7 +37,8 @@ export function oldestFirst(steps: readonly Step[], passes: Passes): Step[] {
 
 /**
  * Gives the steps in their turn while there is time. A step that took longer than the time that is left waits
- * for the next run. No step is cut off, so one of unknown length can overrun.
+ * for the next run. No step is cut off, so one of unknown length can overrun, and so can one that
+ * has to wait until it is alone.
  */
 export function* inTurn(
   steps: readonly Step[],
