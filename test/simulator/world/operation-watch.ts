@@ -42,6 +42,7 @@ export class OperationWatch {
     if (action === "monitor" && Number(meta("interval")) > 0) this.#monitored(deed);
     else if (action === "monitor") this.#probed(deed);
     if (!CHANGING.has(action) || rc === 0) return;
+    if (rc === null) this.#goesOn(deed);
     const what = `${action} of ${resource} on ${node}`;
     if (rc === null) this.#began.set(`${node}/${resource}`, steadyMembers(this.#cluster));
     else if (rc === KILLED) this.#fail(`${what} was ended by something else than its timeout`);
@@ -77,6 +78,14 @@ export class OperationWatch {
       if (deed.resource !== resource || deed.action !== meta("notify_operation")) continue;
       this.#unannounced.delete(deed);
     }
+  }
+
+  /** The notification must come before the instance's recovery, whose own notifications would pass for it. */
+  #goesOn({ node, resource }: Deed): void {
+    if (this.#began.get(`${node}/${resource}`) !== (steadyMembers(this.#cluster) ?? "")) return;
+    for (const deed of this.#unannounced)
+      if (deed.node === node && deed.resource === resource && this.#unannounced.delete(deed))
+        this.#fail(`nobody was notified after the failed ${deed.action} of ${resource} on ${node}`);
   }
 
   /** Complains when the deed is still among the debts once the cluster is at rest, or after `leftMs`. */
