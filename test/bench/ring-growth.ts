@@ -1,6 +1,7 @@
 /**
  * Does a ring grow under faults? A sandbox of three nodes with 30 resources goes through random cuts, pauses,
  * crashes, failures and changes. Exits with 1 if a ring grows by more than a tenth after its first five minutes.
+ * A ring's size is the median of five minutes, since a single sample includes up to 5 MB that await the garbage collector.
  * Usage: bun test/bench/ring-growth.ts [MINUTES [SEED]]
  */
 import { randomBytes } from "node:crypto";
@@ -12,12 +13,14 @@ import { distFolder } from "../harness/debian-root.ts";
 import { SeededRandom } from "../simulator/world/random.ts";
 
 const MINUTES = Number(process.argv[2] ?? 60);
-const SETTLING_MINUTES = 5;
+const WINDOW_MINUTES = 5;
 const MOST_GROWTH = 0.1;
 const RESOURCES = 30;
 const NODES = ["node1", "node2", "node3"];
 /** Only this node loses its ring, so that the other two rings live through the whole run. */
 const MORTAL = "node3";
+
+if (!(MINUTES > WINDOW_MINUTES)) throw new Error(`Give more than ${WINDOW_MINUTES} minutes.`);
 
 const random = new SeededRandom(Number(process.argv[3] ?? 1));
 const scratch = mkdtempSync(join(tmpdir(), "muster-ring-growth-"));
@@ -65,11 +68,19 @@ const FAULTS: ((node: string) => Promise<unknown> | unknown)[] = [
   },
 ];
 
-/** Only the second figure, without the executable's pages, tells of growth: the kernel unmaps those at times. */
-function megabytes(pid: number): [resident: number, own: number] {
+/** In MB. Only `own`, without the executable's pages, tells of growth: the kernel unmaps those at times. */
+type Size = { resident: number; own: number };
+
+/** The median of the five samples that begin at an index. */
+const median = (samples: Size[], from: number): Size =>
+  samples.slice(from, from + WINDOW_MINUTES).toSorted((a, b) => a.own - b.own)[
+    WINDOW_MINUTES >> 1
+  ]!;
+
+function sizeOf(pid: number): Size {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
   const field = (name: string): number => Number.parseInt(status.split(`${name}:`)[1]!, 10) / 1024;
-  return [field("VmRSS"), field("RssAnon")];
+  return { resident: field("VmRSS"), own: field("RssAnon") };
 }
 
 /** A real cluster has knet and encrypts its traffic, which a sandbox does not. */
@@ -106,8 +117,7 @@ for (const line of [
 const rings = NODES.filter((node) => node !== MORTAL).map((node) => ({
   node,
   pid: cluster.pid(node, "ring")!,
-  settled: { resident: 0, own: 0 },
-  mostGrowth: 0,
+  samples: [] as Size[],
 }));
 const begun = performance.now();
 let faults = 0;
@@ -118,15 +128,19 @@ for (let minute = 1; minute <= MINUTES; minute++) {
     await Bun.sleep(random.between(1000, 6000));
   }
   const sizes = rings.map((ring) => {
-    const [resident, own] = megabytes(ring.pid);
-    if (minute <= SETTLING_MINUTES) ring.settled = { resident, own };
-    ring.mostGrowth = Math.max(ring.mostGrowth, own - ring.settled.own);
+    const { resident, own } = sizeOf(ring.pid);
+    ring.samples.push({ resident, own });
     return `${resident.toFixed(1)} (${own.toFixed(1)})`;
   });
   console.log(minute, faults, sizes.join(" "));
 }
-console.log("\n| ring | after five minutes | most growth since | share |\n|---|---|---|---|");
-for (const { node, settled, mostGrowth } of rings) {
+console.log(
+  "\n| ring | in the first five minutes | most growth since | share |\n|---|---|---|---|",
+);
+for (const { node, samples } of rings) {
+  const settled = median(samples, 0);
+  const later = samples.slice(WINDOW_MINUTES).map((_, at) => median(samples, at + 1).own);
+  const mostGrowth = Math.max(...later) - settled.own;
   const share = mostGrowth / settled.resident;
   const figures = [settled.resident, mostGrowth].map((size) => `${size.toFixed(1)} MB`);
   console.log(`| ${node} | ${figures.join(" | ")} | ${(100 * share).toFixed(1)} % |`);
