@@ -63,6 +63,9 @@ const onPlatform =
   (program: string): string =>
     `MUSTER_DIST=${PACKAGED} ${program} ${words}`;
 
+const armLibrary: Need = () =>
+  existsSync("/usr/aarch64-linux-gnu") ? null : "the package libc6-arm64-cross must be installed";
+
 export const PROGRAMS: Program[] = [
   {
     file: "administration/journey.ts",
@@ -463,7 +466,7 @@ export const PROGRAMS: Program[] = [
     runs: [
       {
         script: (program) => `export MUSTER_DIST="$STEP_FOLDER"/both; packaging/build; ${program}`,
-        needs: programs("qemu-x86_64-static", "qemu-aarch64-static"),
+        needs: [...programs("qemu-x86_64-static", "qemu-aarch64-static"), armLibrary],
         outside: ["MUSTER_SHARED"],
       },
     ],
