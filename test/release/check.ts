@@ -47,22 +47,24 @@ async function requireCommit(): Promise<void> {
   process.exit(2);
 }
 
-async function runInTurn(steps: Iterable<Step>): Promise<void> {
-  for (const step of steps) {
-    const begunMs = performance.now();
-    const folder = join(LAB_DIR, "release-check", commit);
-    const { passed, result } = await runStep(step, folder, async (hasPassed) => {
-      await requireCommit();
-      const run = {
-        commit: commit.slice(0, 8),
-        date: new Date().toISOString(),
-        minutes: minutes(begunMs),
-      };
-      if (ROTATION.includes(step)) recordRun(step.name, run, hasPassed);
-    });
-    console.log(`| ${step.name} | ${result} |`);
-    if (!passed) process.exitCode = 1;
-  }
+async function run(step: Step): Promise<void> {
+  const begunMs = performance.now();
+  const folder = join(LAB_DIR, "release-check", commit);
+  const { passed, result } = await runStep(step, folder, async (hasPassed) => {
+    await requireCommit();
+    const pass = {
+      commit: commit.slice(0, 8),
+      date: new Date().toISOString(),
+      minutes: minutes(begunMs),
+    };
+    if (ROTATION.includes(step)) recordRun(step.name, pass, hasPassed);
+  });
+  console.log(`| ${step.name} | ${result} |`);
+  if (!passed) process.exitCode = 1;
+}
+
+async function runInTurn(steps: Step[]): Promise<void> {
+  for (const step of steps) await run(step);
 }
 
 process.on("exit", endSteps);
@@ -80,9 +82,7 @@ if (!process.exitCode) {
   for (const queues of GATE)
     await Promise.all(queues.map((queue) => runInTurn(queue.filter(isChosen))));
   const minutesLeft = (): number => Number(values.rotate ?? Infinity) - minutes();
-  await twoAtATime(inTurn(ROTATION.filter(isChosen), readPasses(), minutesLeft), (step) =>
-    runInTurn([step]),
-  );
+  await twoAtATime(inTurn(ROTATION.filter(isChosen), readPasses(), minutesLeft), run);
 }
 const what =
   names.length > 0 || isRotating ? "This part of the release check" : "The release check";

@@ -21,6 +21,12 @@ const RESOURCES =
   `<resources>${DEVICE}${dummy("d1", MONITOR)}` +
   `<group id="g">${dummy("g1")}${dummy("g2")}</group></resources>`;
 
+/** What the checkers find when a script is played with its own seed. */
+function violationsOf(lines: string[], options = {}): unknown[] {
+  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+  return simulate({ seed: script.seed, script, ...options }).violations;
+}
+
 function configured(seed: number, rebootMs: number | null = 4_000): SimulatedCluster {
   const cluster = new SimulatedCluster({ nodes: 3, seed, rebootMs });
   cluster.powerOn();
@@ -264,8 +270,7 @@ describe("random faults", () => {
       "at 168423: meta u1 target-role Stopped for 2000",
       "at 243131: end",
     ];
-    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
-    expect(simulate({ seed: script.seed, script }).violations).toEqual([]);
+    expect(violationsOf(lines)).toEqual([]);
   });
 
   test("the instance on a living node that was said to be off may end untold", () => {
@@ -286,13 +291,10 @@ describe("random faults", () => {
       "at 55000: fence node2 tolerance=5",
       "at 60000: end",
     ];
-    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
-    expect(
-      simulate({ seed: script.seed, script, independent: true, qdevice: true }).violations,
-    ).toEqual([]);
+    expect(violationsOf(lines, { independent: true, qdevice: true })).toEqual([]);
   });
 
-  test("so may one that has booted, and has not returned to the cluster", () => {
+  test("a fenced node that has booted may keep its score until it has returned to the cluster", () => {
     const lines = [
       "seed 132716119\nreboot 15000\nqdevice lms\npackets\nzone Asia/Shanghai",
       "at 222139: during p/demote+379 power-off node1 for 32570",
@@ -304,8 +306,7 @@ describe("random faults", () => {
       "at 283203: clock node1 step=-108000000 for 96073",
       "at 294203: end",
     ];
-    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
-    expect(simulate({ seed: script.seed, script, qdevice: true }).violations).toEqual([]);
+    expect(violationsOf(lines, { qdevice: true })).toEqual([]);
   });
 
   test("a start may wait for a fence device that hangs, although the node has returned", () => {
@@ -316,8 +317,7 @@ describe("random faults", () => {
       "at 34200: pause node6 for 888",
       "at 80000: end",
     ];
-    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
-    expect(simulate({ seed: script.seed, script }).violations).toEqual([]);
+    expect(violationsOf(lines)).toEqual([]);
   });
 
   test("a change that is erased before a stalled disk lets it be acknowledged is not lost", () => {
