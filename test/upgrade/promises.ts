@@ -20,7 +20,7 @@ interface Answer {
 
 const OLD = join(dirname(await releasedPackage(process.argv[2])), "..");
 const NEW = distFolder();
-const NET = "133";
+const NET = "139";
 const PATIENCE_MS = 120_000;
 const scratch = mkdtempSync(join(tmpdir(), "muster-promises-"));
 const sandbox = join(scratch, "sandbox");
