@@ -12,7 +12,7 @@ import { choose } from "../lab/harness/checks.ts";
 import { LAB_DIR } from "../lab/harness/machines.ts";
 import { inTurn, RECORD, readPasses, recordRun, rotationTable, twoAtATime } from "./rotation.ts";
 import { endSteps, runStep } from "./run-steps.ts";
-import type { Step } from "./step.ts";
+import { type Step, withSeedsOf } from "./step.ts";
 import { BUILD, GATE, PREPARE, ROTATION } from "./steps.ts";
 
 process.chdir(join(import.meta.dir, "../.."));
@@ -50,7 +50,9 @@ async function requireCommit(): Promise<void> {
 async function run(step: Step): Promise<void> {
   const begunMs = performance.now();
   const folder = join(LAB_DIR, "release-check", commit);
-  const { passed, result } = await runStep(step, folder, async (hasPassed) => {
+  // A slow step keeps the seeds with which it has failed. Otherwise any commit would seem to mend it.
+  const seeded = withSeedsOf(readPasses()[step.name]?.failed?.commit ?? commit, step);
+  const { passed, result } = await runStep(seeded, folder, async (hasPassed) => {
     await requireCommit();
     const pass = {
       commit: commit.slice(0, 8),

@@ -17,9 +17,9 @@ export function readPasses(): Passes {
   return JSON.parse(readFileSync(RECORD, "utf8"));
 }
 
-/** A failure keeps the last pass beside it, and a pass ends the failure. */
+/** The first failure stays beside the last pass, until a pass ends it. */
 export function withRun(passes: Passes, name: string, run: Pass, hasPassed: boolean): Passes {
-  return { ...passes, [name]: hasPassed ? run : { ...passes[name], failed: run } };
+  return { ...passes, [name]: hasPassed ? run : { failed: run, ...passes[name] } };
 }
 
 export function recordRun(name: string, run: Pass, hasPassed: boolean): void {

@@ -28,7 +28,12 @@ export const libraries = (...names: string[]): Need[] =>
   );
 
 /** Each commit has seeds of its own, and a step that is repeated meets the same ones. */
-export const FIRST_SEED = "$((16#$(git rev-parse HEAD | cut -c1-7)))";
+export const FIRST_SEED = "$FIRST_SEED";
+
+export const withSeedsOf = (commit: string, step: Step): Step => ({
+  ...step,
+  command: `FIRST_SEED=${Number.parseInt(commit.slice(0, 7), 16)}; ${step.command}`,
+});
 
 /** The folder dist of a release, which is built at its first use. */
 export const released = (version: string): string =>

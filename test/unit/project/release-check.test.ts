@@ -74,11 +74,11 @@ test("the rotation runs two steps at a time, and nothing beside one that needs a
   expect(running.size).toBe(0);
 });
 
-test("the rotation's table shows a failure beside the last pass, until the next pass", () => {
+test("the rotation's table shows the first failure beside the last pass, until the next pass", () => {
   const run = (commit: string) => ({ commit, date: "2027-01-04T00:00:00Z", minutes: 3 });
   const failed = withRun({ step: run("aaa") }, "step", run("bbb"), false);
   const rows = [
-    failed,
+    withRun(failed, "step", run("eee"), false),
     withRun(failed, "step", run("ccc"), true),
     withRun({}, "step", run("ddd"), false),
   ];
