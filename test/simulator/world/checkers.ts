@@ -87,7 +87,9 @@ export class Checkers {
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onLeft.push((machine) => this.#left(machine));
     cluster.onConfirmed.push((target, action) => {
-      if (action !== "on") this.#forget(target);
+      if (action === "on") return;
+      this.#forget(target);
+      this.#failCounts.fenced(target);
     });
     const devices = cluster.machines.length === 2 ? cluster.quorumDevices : null;
     const votes = devices && new VoteWatch(cluster, devices, fail);

@@ -49,6 +49,12 @@ export class FailCounts {
     this.#cleared.set(`${node}/${resource}`, this.#cluster.elapsedMs + CLEANUP_MS);
   }
 
+  /** The peers drop the counts of a fenced node, and an engine that has died has no copy of its own. */
+  fenced(node: string): void {
+    const known = this.#known.get(node);
+    if (known?.witnesses) this.#forget(known);
+  }
+
   /** To be called after every change of the ring or of an engine. */
   observe(): void {
     for (const machine of this.#cluster.machines) this.#observe(machine);

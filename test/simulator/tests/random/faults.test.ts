@@ -309,6 +309,22 @@ describe("random faults", () => {
     expect(violationsOf(lines, { qdevice: true })).toEqual([]);
   });
 
+  test("the fail counts of a dead engine may go when its node is said to be off", () => {
+    const lines = [
+      "seed 77087906\nreboot 8000\nwatchdog 15000",
+      "at 10000: kill-resource p",
+      "at 30000: kill-engine node2 for 1000",
+      "at 30005: confirm node2 for 33753",
+      "at 60000: set-property",
+      "at 70000: end",
+    ];
+    expect(violationsOf(lines)).toEqual([]);
+  });
+
+  test("a start that outlasts its DC may go untold", () => {
+    expect(simulate({ seed: 77_087_912, init: true, independent: true }).violations).toEqual([]);
+  });
+
   test("a start may wait for a fence device that hangs, although the node has returned", () => {
     const lines = [
       "seed 132716110\nreboot 2000\npower-check",

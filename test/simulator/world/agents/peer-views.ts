@@ -21,7 +21,9 @@ interface Instance {
   knownMs: number;
   /** It had ended by then. Only the DC of that time can tell the others, so a later probe is no news. */
   isKnownGone: boolean;
-  /** The same two times, as they were just before its last start. */
+  /** Since it was last started, an operation has outlasted the DC that ordered it, and with it that DC's notifications. */
+  hasOutlastedDc: boolean;
+  /** The same facts, as they were just before its last start. */
   beforeStart: Moments;
   /** Its node has declined the last start that was ordered, because it was being fenced or had no lease. */
   isDeclined: boolean;
@@ -32,6 +34,7 @@ interface Instance {
 interface Moments {
   changedMs: number;
   knownMs: number;
+  hasOutlastedDc: boolean;
 }
 
 interface View {
@@ -92,7 +95,7 @@ export class PeerViews {
     const all = this.#instances.get(resource) ?? new Map<string, Instance>();
     this.#instances.set(resource, all);
     const last = { action: "", atMs: 0 };
-    const beforeStart = { changedMs: 0, knownMs: 0 };
+    const beforeStart = { changedMs: 0, knownMs: 0, hasOutlastedDc: false };
     if (!all.has(node))
       all.set(node, {
         starts: 0,
@@ -100,6 +103,7 @@ export class PeerViews {
         promotedMs: 0,
         knownMs: 0,
         isKnownGone: false,
+        hasOutlastedDc: false,
         beforeStart,
         isDeclined: false,
         view: null,
@@ -121,13 +125,18 @@ export class PeerViews {
     if (action === "start" && rc === null) own.beforeStart = momentsOf(own);
     if (action === "start") own.isKnownGone = false;
     if (!(Number(meta("interval")) > 0)) this.#know(resource, node, atMs);
-    if (rc !== null || !["start", "stop", "promote", "demote"].includes(action)) return;
+    if (!["start", "stop", "promote", "demote"].includes(action)) return;
+    if (rc !== null) {
+      own.hasOutlastedDc ||= this.#leaders.get(node)!.sinceMs > own.last.atMs + LOOK_MS;
+      return;
+    }
     own.last = { action, atMs };
     if (action === "promote") own.promotedMs = atMs;
     if (action === "stop") own.view = null;
     if (action !== "start") return;
     own.starts += 1;
     own.isDeclined = false;
+    own.hasOutlastedDc = false;
     own.view = { running: new Map(), promoted: new Set() };
     this.#learn(deed, own.view);
   }
@@ -254,7 +263,7 @@ export class PeerViews {
     resource: string,
     node: string,
     peer: string,
-    { changedMs, knownMs }: Moments,
+    { changedMs, knownMs, hasOutlastedDc }: Moments,
   ): string | null {
     const cluster = this.#cluster;
     const [own, other] = [cluster.machine(node), cluster.machine(peer)];
@@ -262,7 +271,7 @@ export class PeerViews {
     if (cluster.world.undead.has(peer) || cluster.world.deceived.has(resource))
       return "an agent or an administrator has lied";
     if (this.#leftAloneMs >= changedMs) return "the clone was unmanaged or deleted";
-    if (this.#leaders.get(node)!.sinceMs >= knownMs)
+    if (hasOutlastedDc || this.#leaders.get(node)!.sinceMs >= knownMs)
       return "the DC, the quorum or the engine has changed since";
     if (Math.max(own.forgotMs, other.forgotMs) >= changedMs - PROBED_MS)
       return "a history was erased";
@@ -270,8 +279,8 @@ export class PeerViews {
   }
 }
 
-function momentsOf({ last, knownMs }: Instance): Moments {
-  return { changedMs: last.atMs, knownMs };
+function momentsOf({ last, knownMs, hasOutlastedDc }: Instance): Moments {
+  return { changedMs: last.atMs, knownMs, hasOutlastedDc };
 }
 
 function listOf({ meta }: Deed, name: string): string[] {
