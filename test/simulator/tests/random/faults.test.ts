@@ -325,6 +325,11 @@ describe("random faults", () => {
     expect(simulate({ seed: 77_087_912, init: true, independent: true }).violations).toEqual([]);
   });
 
+  test("a second fencing need not tell of an instance that went untold with the first", () => {
+    const options = { seed: 77_087_919, independent: true, powerCheck: true };
+    expect(simulate(options).violations).toEqual([]);
+  });
+
   test("a start may wait for a fence device that hangs, although the node has returned", () => {
     const lines = [
       "seed 132716110\nreboot 2000\npower-check",

@@ -21,6 +21,8 @@ interface Instance {
   knownMs: number;
   /** It had ended by then. Only the DC of that time can tell the others, so a later probe is no news. */
   isKnownGone: boolean;
+  /** Its node has booted and joined since its last start, so no history shows it any more. */
+  hasLeftHistory: boolean;
   /** Since it was last started, an operation has outlasted the DC that ordered it, and with it that DC's notifications. */
   hasOutlastedDc: boolean;
   /** The same facts, as they were just before its last start. */
@@ -67,7 +69,8 @@ export class PeerViews {
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onConfirmed.push((node) => {
       for (const id of this.#instances.keys()) {
-        // Each fencing is a new occasion to tell the others.
+        // Each fencing is a new occasion to tell the others, as long as the history shows the instance.
+        if (this.#of(id, node).hasLeftHistory) continue;
         this.#of(id, node).isKnownGone = false;
         this.#know(id, node, cluster.queue.nowMs);
       }
@@ -103,6 +106,7 @@ export class PeerViews {
         promotedMs: 0,
         knownMs: 0,
         isKnownGone: false,
+        hasLeftHistory: false,
         hasOutlastedDc: false,
         beforeStart,
         isDeclined: false,
@@ -136,6 +140,7 @@ export class PeerViews {
     if (action !== "start") return;
     own.starts += 1;
     own.isDeclined = false;
+    own.hasLeftHistory = false;
     own.hasOutlastedDc = false;
     own.view = { running: new Map(), promoted: new Set() };
     this.#learn(deed, own.view);
@@ -218,9 +223,11 @@ export class PeerViews {
   /** A node that has booted replaces its history when it joins, before any probe. */
   #noteReturn({ name, node, engine, cleanStartMs }: Machine): void {
     if (!engine?.quorum?.quorate || !node?.synced) return;
-    for (const id of this.#instances.keys())
-      if (this.#of(id, name).knownMs < cleanStartMs)
-        this.#know(id, name, this.#cluster.queue.nowMs);
+    for (const id of this.#instances.keys()) {
+      const own = this.#of(id, name);
+      if (own.knownMs < cleanStartMs) this.#know(id, name, this.#cluster.queue.nowMs);
+      if (own.last.atMs < cleanStartMs) own.hasLeftHistory = true;
+    }
   }
 
   #compare(resource: string, node: string, view: View): void {
