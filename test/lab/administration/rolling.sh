@@ -122,7 +122,7 @@ faults)
   power_on node2
   before=$(boots | sed 2d)
   { within 180 test -e "$state/fence/patching"; "$lab" kill node2; } &
-  says 1 'node2 has left' node1 'muster rolling resume'
+  says 1 'node2 (has left|was fenced)' node1 'muster rolling resume'
   nodes='node1 node3'
   [[ $(boots) == "$before" ]] || fail "a further node was taken down"
   within 60 sql 'select 1'
