@@ -1,4 +1,4 @@
-# ocf:muster:postgresql is a command of the executable (internal/engine/postgresql). This file only describes it, and calls it.
+# ocf:muster:postgresql is a command of the executable (internal/resource-agents/postgresql). This file only describes it, and calls it.
 
 # parameter NAME TYPE DEFAULT SHORT LONG
 parameter() {

@@ -11,8 +11,8 @@ const ASK_MS = 10_000;
 /** The period of the first look begins shortly before the engine's start. */
 const START_SLACK_MS = 5_000;
 
-const records = (): Promise<typeof import("../../internal/command-support/incident/mod.ts")> =>
-  import("../../internal/command-support/incident/mod.ts");
+const records = (): Promise<typeof import("../../internal/operations/incident/mod.ts")> =>
+  import("../../internal/operations/incident/mod.ts");
 
 export async function incidentsToTell(
   overview: Overview,

@@ -1,9 +1,3 @@
-import {
-  absentMailServer,
-  deliver,
-  recipientText,
-  sendHeartbeat,
-} from "../../internal/command-support/alert/mod.ts";
 import { readCib, readOverview } from "../../internal/command-support/cluster/mod.ts";
 import {
   addToResult,
@@ -22,6 +16,12 @@ import {
 import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
 import { localDate } from "../../internal/foundations/cib/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
+import {
+  absentMailServer,
+  deliver,
+  recipientText,
+  sendHeartbeat,
+} from "../../internal/operations/alert/mod.ts";
 import { type Report, reportOf } from "../../internal/reports/alert/mod.ts";
 import { absent, type Overview } from "../../internal/reports/status/mod.ts";
 import { send } from "./send.ts";

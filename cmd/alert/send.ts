@@ -1,16 +1,16 @@
 /** `muster alert send`: one look at the cluster. The engine runs it on one node, and again after any exit code but 0. */
 
-import { deliver, recipientText, sendHeartbeat } from "../../internal/command-support/alert/mod.ts";
 import {
   readCib,
   readOverview,
   savedFindings,
 } from "../../internal/command-support/cluster/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
-import { keepChecked } from "../../internal/command-support/status/mod.ts";
 import type { Look, LookAnswer } from "../../internal/engine/node/mod.ts";
 import type { Result } from "../../internal/foundations/base/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
+import { deliver, recipientText, sendHeartbeat } from "../../internal/operations/alert/mod.ts";
+import { keepChecked } from "../../internal/operations/status/mod.ts";
 import {
   alarmOf,
   gravestOf,

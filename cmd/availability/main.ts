@@ -1,6 +1,5 @@
 /** `muster availability`: for how long each service did not serve. */
 
-import { readAvailability } from "../../internal/command-support/availability/mod.ts";
 import {
   addToResult,
   errOut,
@@ -13,6 +12,7 @@ import {
 } from "../../internal/command-support/program/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
+import { readAvailability } from "../../internal/operations/availability/mod.ts";
 import { csvOf, percentText, reportOf } from "../../internal/reports/availability/mod.ts";
 import {
   Availability,

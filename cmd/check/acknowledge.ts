@@ -1,6 +1,5 @@
 /** `muster check --acknowledge` and `--unacknowledge`. */
 
-import { fileSource, inspect, liveSource } from "../../internal/command-support/check/mod.ts";
 import {
   mayCheck,
   readOverview,
@@ -9,6 +8,7 @@ import {
 import { fileCib, liveCib } from "../../internal/command-support/pcs/mod.ts";
 import { didYouMean, err, ok, type Result } from "../../internal/foundations/base/mod.ts";
 import { xmlSafe } from "../../internal/foundations/xml/mod.ts";
+import { fileSource, inspect, liveSource } from "../../internal/operations/check/mod.ts";
 import { CHECKS, listed } from "../../internal/reports/check/mod.ts";
 import {
   acknowledgements,

@@ -124,11 +124,11 @@ async function checkAll(
 ): Promise<Result<{ report: Report; text: string }>> {
   if (file === undefined && !mayCheck())
     return err("run it as root: it runs agents and compares the nodes' keys");
-  const { fileSource, liveSource } = await import("../../internal/command-support/check/mod.ts");
+  const { fileSource, liveSource } = await import("../../internal/operations/check/mod.ts");
   const source = file === undefined ? await liveSource() : fileSource(file, args["corosync-conf"]);
   if (!source.ok) return source;
   const timeoutMs = args.timeout === undefined ? undefined : 1000 * Number(args.timeout);
-  const { inspect } = await import("../../internal/command-support/check/mod.ts");
+  const { inspect } = await import("../../internal/operations/check/mod.ts");
   const {
     findings: all,
     failures,

@@ -1,8 +1,8 @@
 /** `muster check --take-over`: reads this node's files, and nothing else. */
 
-import { readFacts } from "../../internal/command-support/check/mod.ts";
 import { ok, type Result } from "../../internal/foundations/base/mod.ts";
 import { Paths } from "../../internal/host/os/mod.ts";
+import { readFacts } from "../../internal/operations/check/mod.ts";
 import { runChecks, TAKE_OVER_CHECKS } from "../../internal/reports/check/mod.ts";
 import { blocks, findingBlocks, type Report } from "./text.ts";
 

@@ -1,7 +1,7 @@
 /** What `muster check` prints for people. */
 
-import type { Source } from "../../internal/command-support/check/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
+import type { Source } from "../../internal/operations/check/mod.ts";
 import {
   findingLines,
   listed,

@@ -1,11 +1,11 @@
 /** The names that completion offers: from the running cluster, and from the installed agents. */
 import { builtinAgents } from "../../agents/mod.ts";
 import type { NameKind } from "../../internal/administration/pcs/mod.ts";
-import { nodeNamedBy } from "../../internal/command-support/incident/mod.ts";
 import { agentCatalog } from "../../internal/command-support/pcs/mod.ts";
 import { type Element, parseXml } from "../../internal/foundations/xml/mod.ts";
 import { listAgents, listProviders } from "../../internal/host/agents/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
+import { nodeNamedBy } from "../../internal/operations/incident/mod.ts";
 
 /** Somebody is waiting at the keyboard. */
 const TIMEOUT_MS = 1_000;

@@ -37,7 +37,6 @@ import {
   withClock,
   YES_OPTION,
 } from "../../internal/command-support/program/mod.ts";
-import { lastLinesOf } from "../../internal/command-support/service-output/mod.ts";
 import {
   decodeSettings,
   decodeText,
@@ -48,6 +47,7 @@ import {
   shell,
 } from "../../internal/foundations/base/mod.ts";
 import { isDisabledItself } from "../../internal/foundations/cib/mod.ts";
+import { lastLinesOf } from "../../internal/operations/service-output/mod.ts";
 import { complain, refuseRemoteCib } from "./arguments.ts";
 
 const DIFF_OPTIONS = {
@@ -268,7 +268,7 @@ async function noteDisabled(env: PcsEnvironment, listed: ReadonlySet<string>): P
 /** Only a service that runs shows where it keeps its data. */
 async function noteContent(env: PcsEnvironment, listed: ReadonlySet<string>): Promise<void> {
   if (env.cib.standIn === true) return;
-  const { findingsOfContent } = await import("../../internal/command-support/check/mod.ts");
+  const { findingsOfContent } = await import("../../internal/operations/check/mod.ts");
   for (const { severity, text, effect, next, fix } of await findingsOfContent(listed)) {
     const label = severity === "notice" ? "Note" : "Warning";
     complain(printable(`${label}: ${text}. ${effect} ${next} ${fix}`.trimEnd()));

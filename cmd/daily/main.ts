@@ -2,18 +2,18 @@
 
 import { DAILY_COMMANDS } from "../../internal/administration/daily/mod.ts";
 import {
-  DECLARED,
-  OPTIONS,
-  result,
-  runOrder,
-  waitSeconds,
-} from "../../internal/command-support/daily/mod.ts";
-import {
   type CommandMain,
   form,
   type Given,
   ownCommand,
 } from "../../internal/command-support/program/mod.ts";
+import {
+  DECLARED,
+  OPTIONS,
+  result,
+  runOrder,
+  waitSeconds,
+} from "../../internal/operations/daily/mod.ts";
 
 const ALL_OPTION = { all: { type: "boolean", description: "the whole cluster" } } as const;
 

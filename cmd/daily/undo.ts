@@ -15,15 +15,6 @@ import {
 } from "../../internal/administration/pcs/mod.ts";
 import type { Snapshot } from "../../internal/administration/work/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
-import {
-  clusterNow,
-  DECLARED,
-  OPTIONS,
-  print,
-  result,
-  runOrder,
-  waitSeconds,
-} from "../../internal/command-support/daily/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   addToResult,
@@ -41,6 +32,15 @@ import {
   undoableChanges,
 } from "../../internal/foundations/changes/mod.ts";
 import type { Element } from "../../internal/foundations/xml/mod.ts";
+import {
+  clusterNow,
+  DECLARED,
+  OPTIONS,
+  print,
+  result,
+  runOrder,
+  waitSeconds,
+} from "../../internal/operations/daily/mod.ts";
 
 const MOST_SHOWN = 10;
 

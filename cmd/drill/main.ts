@@ -6,7 +6,6 @@ import {
   runDrill,
 } from "../../internal/administration/drill/mod.ts";
 import { NO_CLUSTER, type Snapshot } from "../../internal/administration/work/mod.ts";
-import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { look, showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import {
@@ -21,7 +20,8 @@ import {
   UsageError,
   waitOption,
 } from "../../internal/command-support/program/mod.ts";
-import { runJob } from "../../internal/command-support/setup/mod.ts";
+import { LIVE_SITE } from "../../internal/operations/check/mod.ts";
+import { runJob } from "../../internal/operations/setup/mod.ts";
 import { placementOf } from "../../internal/reports/forecast/mod.ts";
 import { liveSite, print } from "./site.ts";
 import { watchdogDrill } from "./watchdog.ts";

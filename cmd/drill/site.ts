@@ -1,13 +1,13 @@
 /** The running cluster and the terminal, as a drill uses them. */
 
 import type { DrillSite } from "../../internal/administration/drill/mod.ts";
-import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { showingProgress } from "../../internal/command-support/cluster/mod.ts";
-import { readLogs } from "../../internal/command-support/incident/mod.ts";
 import { liveCib } from "../../internal/command-support/pcs/mod.ts";
 import { addToResult, out, thisRunner } from "../../internal/command-support/program/mod.ts";
 import { Limits, printable } from "../../internal/foundations/base/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
+import { LIVE_SITE } from "../../internal/operations/check/mod.ts";
+import { readLogs } from "../../internal/operations/incident/mod.ts";
 import { absencesSince, downtimeText } from "../../internal/reports/timeline/mod.ts";
 
 type Downtime = ReturnType<typeof absencesSince>[number];

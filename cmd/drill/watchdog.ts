@@ -3,14 +3,14 @@
 import { startStep } from "../../internal/administration/init/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { UsageError } from "../../internal/command-support/program/mod.ts";
+import { shell } from "../../internal/foundations/base/mod.ts";
 import {
   type NodeJob,
   proveWatchdog,
   runningCluster,
   runSteps,
   watchdogOf,
-} from "../../internal/command-support/setup/mod.ts";
-import { shell } from "../../internal/foundations/base/mod.ts";
+} from "../../internal/operations/setup/mod.ts";
 
 const RECOVERY_MS = 900_000;
 

@@ -1,4 +1,14 @@
 import {
+  form,
+  type Given,
+  JSON_OPTION,
+  out,
+  ownCommand,
+  printJson,
+} from "../../internal/command-support/program/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import { say } from "../../internal/foundations/messages/mod.ts";
+import {
   allParts,
   engineName,
   IncidentError,
@@ -7,18 +17,8 @@ import {
   readIncident,
   recentParts,
   saveIncident,
-} from "../../internal/command-support/incident/mod.ts";
-import {
-  form,
-  type Given,
-  JSON_OPTION,
-  out,
-  ownCommand,
-  printJson,
-} from "../../internal/command-support/program/mod.ts";
-import { lastLines } from "../../internal/command-support/service-output/mod.ts";
-import { printable } from "../../internal/foundations/base/mod.ts";
-import { say } from "../../internal/foundations/messages/mod.ts";
+} from "../../internal/operations/incident/mod.ts";
+import { lastLines } from "../../internal/operations/service-output/mod.ts";
 import {
   changeHistory,
   eventLines,

@@ -1,4 +1,4 @@
-import type { Incident } from "../../internal/command-support/incident/mod.ts";
+import type { Incident } from "../../internal/operations/incident/mod.ts";
 import {
   type Decision,
   eventLines,

@@ -23,6 +23,8 @@ import {
   runCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { writeAtomic } from "../../internal/host/files/mod.ts";
+import { rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
 import {
   passwordOf,
   refuse,
@@ -30,9 +32,7 @@ import {
   type Survey,
   show,
   survey,
-} from "../../internal/command-support/setup/mod.ts";
-import { writeAtomic } from "../../internal/host/files/mod.ts";
-import { rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
+} from "../../internal/operations/setup/mod.ts";
 import { timeWatchdogs } from "./watchdogs.ts";
 import { OPTIONS, readWishes } from "./wishes.ts";
 

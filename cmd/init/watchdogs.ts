@@ -2,8 +2,8 @@ import { networkInterfaces } from "node:os";
 import type { Wishes } from "../../internal/administration/init/mod.ts";
 import type { NodeAccess } from "../../internal/administration/pcs/mod.ts";
 import { out } from "../../internal/command-support/program/mod.ts";
-import { proveWatchdog, watchdogOf } from "../../internal/command-support/setup/mod.ts";
 import { err, ok, type Result } from "../../internal/foundations/base/mod.ts";
+import { proveWatchdog, watchdogOf } from "../../internal/operations/setup/mod.ts";
 
 /**
  * The measured time of each watchdog that has one. With consent, the others are tested: this machine's

@@ -3,8 +3,8 @@
 import { isIP } from "node:net";
 import type { Fencing, Wishes } from "../../internal/administration/init/mod.ts";
 import { type Given, JOB_OPTIONS, UsageError } from "../../internal/command-support/program/mod.ts";
-import { machineOf, PASSWORD_OPTION } from "../../internal/command-support/setup/mod.ts";
 import { devicesProblem } from "../../internal/engine/sbd/mod.ts";
+import { machineOf, PASSWORD_OPTION } from "../../internal/operations/setup/mod.ts";
 
 export const OPTIONS = {
   name: {

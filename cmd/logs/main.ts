@@ -1,4 +1,3 @@
-import { liveSource } from "../../internal/command-support/check/mod.ts";
 import { now } from "../../internal/command-support/cluster/mod.ts";
 import {
   addToResult,
@@ -11,14 +10,15 @@ import {
   printJson,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
+import { Limits, printable } from "../../internal/foundations/base/mod.ts";
+import { serviceNamed } from "../../internal/foundations/cib/mod.ts";
+import { liveSource } from "../../internal/operations/check/mod.ts";
 import {
   askOutput,
   isAdministrator,
   lineText,
-} from "../../internal/command-support/service-output/mod.ts";
-import { unpackStatus } from "../../internal/engine/scheduler/mod.ts";
-import { Limits, printable } from "../../internal/foundations/base/mod.ts";
-import { serviceNamed } from "../../internal/foundations/cib/mod.ts";
+} from "../../internal/operations/service-output/mod.ts";
 import { primitivesNamed } from "../../internal/reports/forecast/mod.ts";
 import type { ServiceOutput } from "../../internal/reports/status/mod.ts";
 

@@ -4,7 +4,10 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { callersReadAccess } from "../../internal/command-support/cluster/mod.ts";
-import type { Missing, Part } from "../../internal/command-support/incident/mod.ts";
+import { requireSandbox, type Sandbox } from "../../internal/command-support/sandbox/mod.ts";
+import { Limits } from "../../internal/foundations/base/mod.ts";
+import { rootPrefix } from "../../internal/host/os/mod.ts";
+import type { Missing, Part } from "../../internal/operations/incident/mod.ts";
 import {
   allParts,
   engineName,
@@ -13,11 +16,8 @@ import {
   peerPart,
   recentPart,
   saveIncident,
-} from "../../internal/command-support/incident/mod.ts";
-import { requireSandbox, type Sandbox } from "../../internal/command-support/sandbox/mod.ts";
-import { agentLines, askOutput } from "../../internal/command-support/service-output/mod.ts";
-import { Limits } from "../../internal/foundations/base/mod.ts";
-import { rootPrefix } from "../../internal/host/os/mod.ts";
+} from "../../internal/operations/incident/mod.ts";
+import { agentLines, askOutput } from "../../internal/operations/service-output/mod.ts";
 import { type LogExcerpt, Problem, type Questions } from "../../internal/reports/status/mod.ts";
 import { linesOf } from "../../internal/reports/timeline/mod.ts";
 

@@ -5,8 +5,8 @@ import {
   required,
 } from "../../internal/command-support/cluster/mod.ts";
 import { errOut, out, readStdin } from "../../internal/command-support/program/mod.ts";
-import { overviews } from "../../internal/command-support/status/mod.ts";
 import { Limits } from "../../internal/foundations/base/mod.ts";
+import { overviews } from "../../internal/operations/status/mod.ts";
 import { Problem, type Questions, selectHistory } from "../../internal/reports/status/mod.ts";
 
 const USAGE = `Usage: muster look QUESTION
@@ -15,17 +15,15 @@ pcsd starts this for its page and API, in its caller's name. It reads and prints
 may change: scripts use the API ('muster help api'), people 'muster top'.
 `;
 
-function availability(): Promise<
-  typeof import("../../internal/command-support/availability/mod.ts")
-> {
-  return import("../../internal/command-support/availability/mod.ts");
+function availability(): Promise<typeof import("../../internal/operations/availability/mod.ts")> {
+  return import("../../internal/operations/availability/mod.ts");
 }
 
 const ANSWERS: {
   [Name in keyof Questions]: (input: Questions[Name][0]) => Promise<Questions[Name][1]>;
 } = {
   overview: async () =>
-    (await import("../../internal/command-support/status/mod.ts")).withRecent(await readOverview()),
+    (await import("../../internal/operations/status/mod.ts")).withRecent(await readOverview()),
   cib: async () => (await import("./cib-json.ts")).cibJson(required(await readCibText())),
   configuration: async (words) => (await import("./pcs.ts")).configuration(words),
   history: async (wanted) => selectHistory(required(await readCib()), wanted),
@@ -42,26 +40,26 @@ const ANSWERS: {
   properties: async () => (await import("./settings.ts")).properties(),
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
   serviceOutput: async (request) =>
-    (await import("../../internal/command-support/service-output/mod.ts")).ownOutput(request),
+    (await import("../../internal/operations/service-output/mod.ts")).ownOutput(request),
   reload: async (request) =>
-    (await import("../../internal/command-support/daily/mod.ts")).reloadHere(request),
+    (await import("../../internal/operations/daily/mod.ts")).reloadHere(request),
   nodeReport: async (request) =>
-    (await import("../../internal/command-support/check/mod.ts")).nodeReport(request),
+    (await import("../../internal/operations/check/mod.ts")).nodeReport(request),
   agentStates: async ({ agents }) =>
-    (await import("../../internal/command-support/check/mod.ts")).agentStates(agents),
+    (await import("../../internal/operations/check/mod.ts")).agentStates(agents),
   syncSettings: async (request) =>
-    (await import("../../internal/command-support/sync/mod.ts")).receive(request),
+    (await import("../../internal/operations/sync/mod.ts")).receive(request),
   lastIncidents: async ({ node, afterMs }) =>
-    (await import("../../internal/command-support/incident/mod.ts")).lastIncidents(node, afterMs),
+    (await import("../../internal/operations/incident/mod.ts")).lastIncidents(node, afterMs),
   refreshCheck: async () =>
-    (await import("../../internal/command-support/status/mod.ts")).refreshCheck(),
+    (await import("../../internal/operations/status/mod.ts")).refreshCheck(),
   initMachine: async (question) =>
-    (await import("../../internal/command-support/init/mod.ts")).machineReport(question),
+    (await import("../../internal/operations/init/mod.ts")).machineReport(question),
   initPorts: async (question) =>
-    (await import("../../internal/command-support/init/mod.ts")).tryPorts(question),
+    (await import("../../internal/operations/init/mod.ts")).tryPorts(question),
   watchdogReport: async () =>
-    (await import("../../internal/command-support/init/mod.ts")).watchdogReport(),
-  recheck: async () => (await import("../../internal/command-support/check/mod.ts")).recheck(),
+    (await import("../../internal/operations/init/mod.ts")).watchdogReport(),
+  recheck: async () => (await import("../../internal/operations/check/mod.ts")).recheck(),
   incident: async () => (await import("./logs.ts")).incident(),
   availability: async (period) => (await (await availability()).readAvailability(period)).report,
   lanes: async (period) => (await availability()).readHistory(period),

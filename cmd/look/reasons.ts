@@ -1,5 +1,4 @@
 import { missingQuorum, quorumText, whatIf } from "../../internal/administration/pcs/mod.ts";
-import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
 import {
   now,
   readCib,
@@ -11,6 +10,7 @@ import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../internal/command-support/pcs/mod.ts";
 import { schedule, unpackStatus, type WorkingSet } from "../../internal/engine/scheduler/mod.ts";
 import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { ownConf, settingsOf } from "../../internal/operations/check/mod.ts";
 import { explainResource, fromPartialView } from "../../internal/reports/explain/mod.ts";
 import {
   ClusterCopy,

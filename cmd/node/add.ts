@@ -18,6 +18,15 @@ import {
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
 import {
+  devicesOf,
+  fencesItself,
+  readConfiguration,
+  supposedWatchdog,
+} from "../../internal/engine/fencer/mod.ts";
+import { DEFAULT_WATCHDOG } from "../../internal/engine/sbd/mod.ts";
+import { shell, votesNeeded } from "../../internal/foundations/base/mod.ts";
+import { propertiesAt } from "../../internal/foundations/cib/mod.ts";
+import {
   machineOf,
   PASSWORD_OPTION,
   passwordOf,
@@ -27,16 +36,7 @@ import {
   runSteps,
   type Survey,
   surveyNewcomers,
-} from "../../internal/command-support/setup/mod.ts";
-import {
-  devicesOf,
-  fencesItself,
-  readConfiguration,
-  supposedWatchdog,
-} from "../../internal/engine/fencer/mod.ts";
-import { DEFAULT_WATCHDOG } from "../../internal/engine/sbd/mod.ts";
-import { shell, votesNeeded } from "../../internal/foundations/base/mod.ts";
-import { propertiesAt } from "../../internal/foundations/cib/mod.ts";
+} from "../../internal/operations/setup/mod.ts";
 import { neededSyncMs } from "../../internal/ring/qdevice/mod.ts";
 import { type Members, readMembers, survivalWith } from "./members.ts";
 

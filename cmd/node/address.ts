@@ -11,8 +11,8 @@ import {
   out,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
-import { machineOf, refuse, runJob } from "../../internal/command-support/setup/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../internal/engine/sbd/mod.ts";
+import { machineOf, refuse, runJob } from "../../internal/operations/setup/mod.ts";
 import { readMembers, survivalWith, takingOut } from "./members.ts";
 
 export const address = form({

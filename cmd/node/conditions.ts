@@ -12,7 +12,6 @@ import {
   unknownAmong,
   untilChecked,
 } from "../../internal/administration/work/mod.ts";
-import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import { attempt, readText } from "../../internal/command-support/pcs/mod.ts";
@@ -29,6 +28,7 @@ import {
   writeUserFile,
 } from "../../internal/command-support/program/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
+import { LIVE_SITE } from "../../internal/operations/check/mod.ts";
 
 const OPTIONS = {
   ...waitOption("900", "wait this long for the answer to become yes (0; without a number, 900)"),

@@ -2,9 +2,7 @@
 import { lookup } from "node:dns/promises";
 import { type Fencing, survivalNote, type Wishes } from "../../internal/administration/init/mod.ts";
 import { isUp, type Snapshot, type Step } from "../../internal/administration/work/mod.ts";
-import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
 import { UsageError } from "../../internal/command-support/program/mod.ts";
-import { runningCluster } from "../../internal/command-support/setup/mod.ts";
 import { splitDevices } from "../../internal/engine/sbd/mod.ts";
 import {
   type CorosyncConfig,
@@ -12,6 +10,8 @@ import {
   timersIn,
 } from "../../internal/foundations/corosync-conf/mod.ts";
 import { Paths, readDefaults } from "../../internal/host/os/mod.ts";
+import { ownConf, settingsOf } from "../../internal/operations/check/mod.ts";
+import { runningCluster } from "../../internal/operations/setup/mod.ts";
 
 type Machine = Wishes["nodes"][number];
 

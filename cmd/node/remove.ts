@@ -21,7 +21,7 @@ import {
   runJob,
   runSteps,
   surveyNewcomers,
-} from "../../internal/command-support/setup/mod.ts";
+} from "../../internal/operations/setup/mod.ts";
 import { readMembers, survivalWith, takingOut } from "./members.ts";
 
 const OPTIONS = {

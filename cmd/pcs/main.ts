@@ -35,7 +35,7 @@ export async function main(argv: string[]): Promise<number> {
     lastFindings: async () =>
       (await import("../../internal/command-support/cluster/mod.ts")).lastFindings(),
     lastLines: async (failures) =>
-      (await import("../../internal/command-support/service-output/mod.ts")).lastLines(failures),
+      (await import("../../internal/operations/service-output/mod.ts")).lastLines(failures),
   };
   return runPcs({ ...invocation, outputRelease }, env, output);
 }

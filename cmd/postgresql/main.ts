@@ -1,9 +1,14 @@
-/** ocf:muster:postgresql. The agent itself is `internal/engine/postgresql`. */
+/** ocf:muster:postgresql. The agent itself is `internal/resource-agents/postgresql`. */
 
 import { errOut } from "../../internal/command-support/program/mod.ts";
-import { Failure, isAction, messageOf, perform } from "../../internal/engine/postgresql/mod.ts";
 import { Ocf } from "../../internal/foundations/base/mod.ts";
 import { readInstance } from "../../internal/host/postgresql/mod.ts";
+import {
+  Failure,
+  isAction,
+  messageOf,
+  perform,
+} from "../../internal/resource-agents/postgresql/mod.ts";
 
 export async function main([action = ""]: string[]): Promise<number> {
   if (!isAction(action)) {

@@ -3,6 +3,11 @@
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { ArchiveEntry } from "../../internal/administration/pcs/mod.ts";
+import { fileErrorText, readUserFile } from "../../internal/command-support/program/mod.ts";
+import { withFreeText } from "../../internal/foundations/messages/mod.ts";
+import { HIDDEN, Sought, VALUE } from "../../internal/foundations/secrets/mod.ts";
+import { parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
+import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import {
   allParts,
   collectPart,
@@ -14,12 +19,7 @@ import {
   type Period,
   packPart,
   saveIncident,
-} from "../../internal/command-support/incident/mod.ts";
-import { fileErrorText, readUserFile } from "../../internal/command-support/program/mod.ts";
-import { withFreeText } from "../../internal/foundations/messages/mod.ts";
-import { HIDDEN, Sought, VALUE } from "../../internal/foundations/secrets/mod.ts";
-import { parseXml, printXml } from "../../internal/foundations/xml/mod.ts";
-import { Paths, underRoot } from "../../internal/host/os/mod.ts";
+} from "../../internal/operations/incident/mod.ts";
 import {
   eventLines,
   outageLines,

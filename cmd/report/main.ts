@@ -13,11 +13,11 @@ import {
   type ToolInfo,
   type ToolRun,
 } from "../../internal/command-support/crm/mod.ts";
-import { IncidentError } from "../../internal/command-support/incident/mod.ts";
 import { archive } from "../../internal/command-support/pcs/mod.ts";
 import { fileErrorText } from "../../internal/command-support/program/mod.ts";
 import { PACEMAKER_VERSION } from "../../internal/foundations/base/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
+import { IncidentError } from "../../internal/operations/incident/mod.ts";
 import { type ReportRequest, reportContents } from "./contents.ts";
 
 const FAILED = 1;

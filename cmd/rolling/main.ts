@@ -18,7 +18,6 @@ import {
   POLL_MS,
   type Snapshot,
 } from "../../internal/administration/work/mod.ts";
-import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { edit, look } from "../../internal/command-support/cluster/mod.ts";
 import { askPcsd } from "../../internal/command-support/peers/mod.ts";
 import {
@@ -37,6 +36,7 @@ import {
 } from "../../internal/command-support/program/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
+import { LIVE_SITE } from "../../internal/operations/check/mod.ts";
 
 const WAIT_S = "900";
 

@@ -4,11 +4,11 @@ import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Machine, Note, work } from "../../internal/administration/rolling/mod.ts";
 import { POLL_MS } from "../../internal/administration/work/mod.ts";
-import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
 import { edit } from "../../internal/command-support/cluster/mod.ts";
 import { asksForHelp, errOut, out } from "../../internal/command-support/program/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
 import { Paths, rootPrefix } from "../../internal/host/os/mod.ts";
+import { LIVE_SITE } from "../../internal/operations/check/mod.ts";
 
 const USAGE = `Usage: muster rolling-worker check [SCRIPT] | start | run
 

@@ -224,8 +224,8 @@ export const main = ownCommand({
 });
 
 async function incident(sandbox: Sandbox, path: string): Promise<void> {
-  const { saveIncident } = await import("../../internal/command-support/incident/mod.ts");
-  const { partsOf } = await import("../../internal/command-support/incident/mod.ts");
+  const { saveIncident } = await import("../../internal/operations/incident/mod.ts");
+  const { partsOf } = await import("../../internal/operations/incident/mod.ts");
   for (const line of await saveIncident(path, partsOf(sandbox))) say(line);
 }
 

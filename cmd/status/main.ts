@@ -12,15 +12,15 @@ import {
   waitOption,
 } from "../../internal/command-support/program/mod.ts";
 import { sandboxHint } from "../../internal/command-support/sandbox/mod.ts";
-import { lastLines } from "../../internal/command-support/service-output/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
+import { takePriority } from "../../internal/host/os/mod.ts";
+import { lastLines } from "../../internal/operations/service-output/mod.ts";
 import {
   readCheckedOverview,
   screenLines,
   withRecent,
-} from "../../internal/command-support/status/mod.ts";
-import { printable } from "../../internal/foundations/base/mod.ts";
-import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
-import { takePriority } from "../../internal/host/os/mod.ts";
+} from "../../internal/operations/status/mod.ts";
 import { type Overview, VERDICT_CODES, verdictOf } from "../../internal/reports/status/mod.ts";
 
 import { nagiosLines } from "./nagios.ts";

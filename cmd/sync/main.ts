@@ -7,18 +7,7 @@ import {
   syncOrder,
 } from "../../internal/administration/daily/mod.ts";
 import type { Snapshot } from "../../internal/administration/work/mod.ts";
-import { recheck } from "../../internal/command-support/check/mod.ts";
 import { mayCheck } from "../../internal/command-support/cluster/mod.ts";
-import {
-  clusterNow,
-  DECLARED,
-  OPTIONS,
-  print,
-  reloadable,
-  result,
-  runOrder,
-  waitSeconds,
-} from "../../internal/command-support/daily/mod.ts";
 import {
   addToResult,
   confirm,
@@ -28,7 +17,20 @@ import {
   ownCommand,
   type Schema,
 } from "../../internal/command-support/program/mod.ts";
-import { noteMissed } from "../../internal/command-support/settings/mod.ts";
+import { printable } from "../../internal/foundations/base/mod.ts";
+import { type Service, servicesOf } from "../../internal/foundations/cib/mod.ts";
+import { recheck } from "../../internal/operations/check/mod.ts";
+import {
+  clusterNow,
+  DECLARED,
+  OPTIONS,
+  print,
+  reloadable,
+  result,
+  runOrder,
+  waitSeconds,
+} from "../../internal/operations/daily/mod.ts";
+import { noteMissed } from "../../internal/operations/settings/mod.ts";
 import {
   changesOn,
   type NodeChanges,
@@ -36,9 +38,7 @@ import {
   SyncError,
   SyncNodes,
   wasSynced,
-} from "../../internal/command-support/sync/mod.ts";
-import { printable } from "../../internal/foundations/base/mod.ts";
-import { type Service, servicesOf } from "../../internal/foundations/cib/mod.ts";
+} from "../../internal/operations/sync/mod.ts";
 import { acknowledgedFiles, clusterOf, listed } from "../../internal/reports/check/mod.ts";
 import { serviceState } from "../../internal/reports/status/mod.ts";
 import { changeLines, objectionsTo, placesLine } from "./text.ts";

@@ -1,8 +1,8 @@
 /** What `muster sync` shows before it asks, and what speaks against it. */
 
-import type { NodeChanges, OwnSettings } from "../../internal/command-support/sync/mod.ts";
 import { isWithin, shell } from "../../internal/foundations/base/mod.ts";
 import type { Service } from "../../internal/foundations/cib/mod.ts";
+import type { NodeChanges, OwnSettings } from "../../internal/operations/sync/mod.ts";
 import { listed } from "../../internal/reports/check/mod.ts";
 
 type Change = NodeChanges["changes"][number];

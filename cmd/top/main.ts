@@ -7,14 +7,14 @@ import {
   ownCommand,
   printJson,
 } from "../../internal/command-support/program/mod.ts";
+import { ExitCode } from "../../internal/foundations/base/mod.ts";
+import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 import {
   overviews,
   readCheckedOverview,
   screenLines,
   withRecent,
-} from "../../internal/command-support/status/mod.ts";
-import { ExitCode } from "../../internal/foundations/base/mod.ts";
-import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
+} from "../../internal/operations/status/mod.ts";
 
 /** The second screen, without cursor or wrapping; and back. */
 const ENTER = "\x1b[?1049h\x1b[?25l\x1b[?7l";

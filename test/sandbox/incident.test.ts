@@ -3,7 +3,7 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Incident } from "../../internal/command-support/incident/file.ts";
+import type { Incident } from "../../internal/operations/incident/file.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
 import { lostFields } from "../upgrade/json-fields.ts";

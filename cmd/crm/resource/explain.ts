@@ -1,9 +1,9 @@
 import { missingQuorum } from "../../../internal/administration/pcs/mod.ts";
 import { hasPartialView } from "../../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../../internal/command-support/pcs/mod.ts";
-import { lastLinesOf } from "../../../internal/command-support/service-output/mod.ts";
 import { ExitCode } from "../../../internal/foundations/base/mod.ts";
 import { Element, Text } from "../../../internal/foundations/xml/mod.ts";
+import { lastLinesOf } from "../../../internal/operations/service-output/mod.ts";
 import {
   type Explanation,
   explainResource,

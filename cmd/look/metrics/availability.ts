@@ -1,4 +1,4 @@
-import { quickLanes } from "../../../internal/command-support/availability/mod.ts";
+import { quickLanes } from "../../../internal/operations/availability/mod.ts";
 import { reportOf } from "../../../internal/reports/availability/mod.ts";
 import { metric, type Overview, type Sample } from "../../../internal/reports/status/mod.ts";
 

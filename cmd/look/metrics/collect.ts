@@ -5,9 +5,9 @@ import {
   readRing,
   required,
 } from "../../../internal/command-support/cluster/mod.ts";
-import { keepChecked } from "../../../internal/command-support/status/mod.ts";
 import { unpackStatus } from "../../../internal/engine/scheduler/mod.ts";
 import { Paths, readDefaults } from "../../../internal/host/os/mod.ts";
+import { keepChecked } from "../../../internal/operations/status/mod.ts";
 import { absent, metric, type Sample } from "../../../internal/reports/status/mod.ts";
 import { availabilityMetrics } from "./availability.ts";
 import { engineMetrics } from "./engine.ts";

@@ -1,11 +1,11 @@
 /** Asks the engine of this node. */
 import { readFileSync } from "node:fs";
 import type { CibCall, ClusterInfo, LocalFailure } from "../../engine/node/mod.ts";
-import { type Cluster, Failure, type Parameters } from "../../engine/postgresql/mod.ts";
 import { ExitCode } from "../../foundations/base/mod.ts";
 import { sanitizeId } from "../../foundations/cib/mod.ts";
 import { optionValue, parseConf, sectionsNamed } from "../../foundations/corosync-conf/mod.ts";
 import { Element, parseXml, printXml, xpathLiteral } from "../../foundations/xml/mod.ts";
+import { type Cluster, Failure, type Parameters } from "../../resource-agents/postgresql/mod.ts";
 import { callEngine } from "../clients/mod.ts";
 import { Paths, textOrEmpty, underRoot } from "../os/mod.ts";
 

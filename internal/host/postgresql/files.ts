@@ -18,7 +18,7 @@ import {
   type Files,
   type NoteFiles,
   type Parameters,
-} from "../../engine/postgresql/mod.ts";
+} from "../../resource-agents/postgresql/mod.ts";
 import { errnoOf } from "../os/mod.ts";
 import { complaintIn, must } from "./run.ts";
 

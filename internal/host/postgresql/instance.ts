@@ -1,7 +1,12 @@
 /** Reads the parameters of an action from the environment, and joins them with the ports. */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { type Instance, Notes, type Parameters, type Paths } from "../../engine/postgresql/mod.ts";
+import {
+  type Instance,
+  Notes,
+  type Parameters,
+  type Paths,
+} from "../../resource-agents/postgresql/mod.ts";
 import { callEngine } from "../clients/mod.ts";
 import { entryOf, textOrEmpty } from "../os/mod.ts";
 import { clusterOf } from "./cluster.ts";

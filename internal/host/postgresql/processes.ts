@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, openSync, statSync } from "node:fs";
 import { release, uptime } from "node:os";
 import { join } from "node:path";
+import { shell } from "../../foundations/base/mod.ts";
 import {
   lsnNumber,
   type Machine,
@@ -10,8 +11,7 @@ import {
   type Recovery,
   type Server,
   WORKER_ACTION,
-} from "../../engine/postgresql/mod.ts";
-import { shell } from "../../foundations/base/mod.ts";
+} from "../../resource-agents/postgresql/mod.ts";
 import { ownCommand } from "../agents/mod.ts";
 import { statFields } from "../os/mod.ts";
 import { namesIn, targetOf, textOf } from "./files.ts";

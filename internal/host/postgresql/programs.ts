@@ -1,6 +1,7 @@
 /** PostgreSQL's programs that need no server on this node. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { shell } from "../../foundations/base/mod.ts";
 import {
   type Control,
   Failure,
@@ -8,8 +9,7 @@ import {
   lsnText,
   type Parameters,
   type Programs,
-} from "../../engine/postgresql/mod.ts";
-import { shell } from "../../foundations/base/mod.ts";
+} from "../../resource-agents/postgresql/mod.ts";
 import { asOwner, complaintIn, must, program, run } from "./run.ts";
 
 const PROGRESS_MS = 3_000;

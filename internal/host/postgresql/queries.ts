@@ -5,7 +5,7 @@ import {
   type Parameters,
   QueryFailure,
   type RemoteQueries,
-} from "../../engine/postgresql/mod.ts";
+} from "../../resource-agents/postgresql/mod.ts";
 import { asOwner, complaintIn, type Options, program, run } from "./run.ts";
 import * as SQL from "./sql.ts";
 

@@ -1,6 +1,6 @@
 /** Runs programs as the owner of the database. */
 import { join } from "node:path";
-import { Failure, type Parameters } from "../../engine/postgresql/mod.ts";
+import { Failure, type Parameters } from "../../resource-agents/postgresql/mod.ts";
 
 /** For a program that only reads or writes a few small files. */
 const USUAL_MS = 120_000;

@@ -1,5 +1,5 @@
-/** The agent's longer statements. Each question gives JSON in the shape of its type in `engine/postgresql/agent/ports.ts`. */
-import { ROLE } from "../../engine/postgresql/mod.ts";
+/** The agent's longer statements. Each question gives JSON in the shape of its type in `resource-agents/postgresql/agent/ports.ts`. */
+import { ROLE } from "../../resource-agents/postgresql/mod.ts";
 
 /** PostgreSQL's own objects have lower numbers. */
 const FIRST_USER_OID = 16384;

@@ -1,7 +1,11 @@
 /** Reads what ocf:muster:postgresql publishes about its servers. */
-import { type Hindrance, hindranceOf } from "../../engine/postgresql/mod.ts";
+import { type Hindrance, hindranceOf } from "../../resource-agents/postgresql/mod.ts";
 
-export { DATABASE_REMARKS, HINDRANCES, type Hindrance } from "../../engine/postgresql/mod.ts";
+export {
+  DATABASE_REMARKS,
+  HINDRANCES,
+  type Hindrance,
+} from "../../resource-agents/postgresql/mod.ts";
 
 interface Measured {
   state: "in-sync" | "behind";

@@ -1,8 +1,8 @@
 /** The messages of the built-in alert, and how they are delivered. */
 
 import { expect, test } from "bun:test";
-import { deliver, recipientText } from "../../../internal/command-support/alert/deliver.ts";
 import { say } from "../../../internal/foundations/messages/mod.ts";
+import { deliver, recipientText } from "../../../internal/operations/alert/deliver.ts";
 import { mailOf, type Report, reasonsOf } from "../../../internal/reports/alert/mod.ts";
 import { finding } from "../../../internal/reports/status/mod.ts";
 import { withSentences } from "../../../internal/reports/timeline/mod.ts";

@@ -1,12 +1,8 @@
 /** A value that is removed from the file may still be what was changed. */
 import { expect, test } from "bun:test";
-import {
-  type Part,
-  partJson,
-  partSchema,
-} from "../../../internal/command-support/incident/file.ts";
-import { packPart } from "../../../internal/command-support/incident/pack.ts";
 import { printXml } from "../../../internal/foundations/xml/mod.ts";
+import { type Part, partJson, partSchema } from "../../../internal/operations/incident/file.ts";
+import { packPart } from "../../../internal/operations/incident/pack.ts";
 import { pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, timeline } from "../reports/timeline/records.ts";
 

@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { logLines } from "../../../internal/command-support/incident/logs.ts";
+import { logLines } from "../../../internal/operations/incident/logs.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-logs-"));
 afterAll(() => rmSync(folder, { recursive: true }));

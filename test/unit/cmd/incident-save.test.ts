@@ -2,9 +2,9 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Part, readIncident } from "../../../internal/command-support/incident/file.ts";
-import { packPart } from "../../../internal/command-support/incident/pack.ts";
-import { partFrom, saveIncident } from "../../../internal/command-support/incident/save.ts";
+import { type Part, readIncident } from "../../../internal/operations/incident/file.ts";
+import { packPart } from "../../../internal/operations/incident/pack.ts";
+import { partFrom, saveIncident } from "../../../internal/operations/incident/save.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-incident-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "bun:test";
-import { Secrets } from "../../../internal/command-support/incident/secrets.ts";
 import { parametersDigest } from "../../../internal/engine/controller/digest.ts";
 import { schedule } from "../../../internal/engine/scheduler/mod.ts";
 import { lineWithoutSecrets } from "../../../internal/foundations/secrets/mod.ts";
 import { parseXml } from "../../../internal/foundations/xml/mod.ts";
+import { Secrets } from "../../../internal/operations/incident/secrets.ts";
 
 const SECRET = "hunter2-of-the-device";
 const NOW_MS = 1_700_000_000_000;

@@ -9,7 +9,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 for (const folder of ["var/log/pacemaker", "etc/default"])
   mkdirSync(join(root, folder), { recursive: true });
 
-const COLLECT = `import { collectPart } from "${import.meta.dir}/../../../internal/command-support/incident/collect.ts";
+const COLLECT = `import { collectPart } from "${import.meta.dir}/../../../internal/operations/incident/collect.ts";
   console.log((await collectPart(0)).clock.zone[0].offset);`;
 
 function offsetOfPart(caller: Record<string, string>, logged: number, defaults = ""): number {

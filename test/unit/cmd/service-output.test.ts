@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
-import { parseJournal } from "../../../internal/command-support/service-output/journal.ts";
-import { agentLines } from "../../../internal/command-support/service-output/own.ts";
-import { datedLines } from "../../../internal/command-support/service-output/program.ts";
+import { parseJournal } from "../../../internal/operations/service-output/journal.ts";
+import { agentLines } from "../../../internal/operations/service-output/own.ts";
+import { datedLines } from "../../../internal/operations/service-output/program.ts";
 import type { PrintedLine } from "../../../internal/reports/status/mod.ts";
 
 const shown = (lines: PrintedLine[]): string[] => lines.map(({ atMs, text }) => `${atMs} ${text}`);

@@ -11,14 +11,16 @@ const PARTS = [
   "foundations",
   "ring",
   "engine",
+  "resource-agents",
   "host",
   "reports",
   "administration",
   "frontends",
   "command-support",
+  "operations",
 ];
 /** The other parts are pure: they use no clock, randomness, file, socket or process, and import none of these. */
-const IMPURE = ["host", "frontends", "command-support"];
+const IMPURE = ["host", "frontends", "command-support", "operations"];
 
 /** `engine/scheduler` for each file of that module. */
 const moduleOf = (file: string): string => relative(internal, file).split("/", 2).join("/");
@@ -88,7 +90,7 @@ describe("boundaries between the modules", () => {
       const [from, to] = [partOf(file), partOf(target)];
       // The adapters of `host` share their files; `agents` lies outside and serves the commands.
       if (moduleOf(target) === moduleOf(file) || (from === "host" && to === "host")) return true;
-      if (to === "..") return isEntry(target) && from === "command-support";
+      if (to === "..") return isEntry(target) && ["command-support", "operations"].includes(from);
       const staysPure = IMPURE.includes(from) || !IMPURE.includes(to);
       return isEntry(target) && staysPure && PARTS.indexOf(to) <= PARTS.indexOf(from);
     };
@@ -140,7 +142,7 @@ describe("boundaries between the modules", () => {
 
   test("the reports match no pattern against a sentence", () => {
     const readers =
-      /^(internal\/((?!command-support\/check)[\w-]+\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group))|command-support\/(cluster|service-output))|cmd\/(alert|look|status|top))\//;
+      /^(internal\/((?!operations\/check)[\w-]+\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group))|command-support\/cluster|operations\/service-output)|cmd\/(alert|look|status|top))\//;
     const sentence = String.raw`(?:\w+\??\.)*(?:text|cause|message)`;
     const parses = new RegExp(
       String.raw`\b${sentence}\??\.(?:startsWith|endsWith|includes|match|matchAll|search)\(|\.(?:test|exec)\(${sentence}\b`,
@@ -151,12 +153,12 @@ describe("boundaries between the modules", () => {
     expect(parsing.sort()).toEqual([
       // Sorts the refusals of pcs, whose wording is the original's.
       "cmd/look/pcs.ts",
-      // Picks an agent's output from the log.
-      "internal/command-support/service-output/own.ts",
       // Pads the numbers of a timestamp.
       "internal/engine/node/alerts/time.ts",
       // Presents the refusals of pcs.
       "internal/frontends/web/parts.tsx",
+      // Picks an agent's output from the log.
+      "internal/operations/service-output/own.ts",
       // Encodes the header of a mail.
       "internal/reports/alert/message.ts",
       // Sorts the messages of the scheduler, which have no codes.

@@ -4,12 +4,12 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generate } from "selfsigned";
-import { isOwnRequest } from "../../../../internal/command-support/service-output/own-requests.ts";
 import { printReport } from "../../../../internal/engine/health/mod.ts";
 import { sharedBits } from "../../../../internal/foundations/base/mod.ts";
 import { CHECK_FOLDER, parseCheckTarget } from "../../../../internal/foundations/cib/mod.ts";
 import { HealthWatcher } from "../../../../internal/host/health/mod.ts";
 import { ownAddresses } from "../../../../internal/host/sockets/own-addresses.ts";
+import { isOwnRequest } from "../../../../internal/operations/service-output/own-requests.ts";
 
 /** The first result that is no mere doubt. */
 function resultOf(

@@ -1,11 +1,11 @@
 /** The page's Chinese for explanations and the timeline. */
 
 import { expect, test } from "bun:test";
-import { readIncident } from "../../../../internal/command-support/incident/file.ts";
 import { schedule } from "../../../../internal/engine/scheduler/mod.ts";
 import { editMessage, wordingOf } from "../../../../internal/foundations/changes/mod.ts";
 import { chinese, english, type Message } from "../../../../internal/foundations/messages/mod.ts";
 import { Element } from "../../../../internal/foundations/xml/mod.ts";
+import { readIncident } from "../../../../internal/operations/incident/file.ts";
 import { explainResource } from "../../../../internal/reports/explain/mod.ts";
 import { timelineFactsOf, timelineOf } from "../../../../internal/reports/timeline/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../../../harness/paper-cluster.ts";

@@ -6,7 +6,7 @@ import {
   addToMonths,
   lanesIn,
   readMonths,
-} from "../../../../internal/command-support/availability/files.ts";
+} from "../../../../internal/operations/availability/files.ts";
 import type { Span } from "../../../../internal/reports/availability/mod.ts";
 
 const [root, earlier] = [mkdtempSync(`${tmpdir()}/muster-test-`), process.env["MUSTER_ROOT"]];

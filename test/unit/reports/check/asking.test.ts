@@ -3,11 +3,11 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { validate } from "../../../../internal/command-support/check/agents.ts";
-import { askDevices } from "../../../../internal/command-support/check/devices.ts";
-import { GoodAnswers } from "../../../../internal/command-support/check/good-answers.ts";
-import { parseUnit, unitStates } from "../../../../internal/command-support/check/units.ts";
 import { SECRETS_FOLDER, sumOf } from "../../../../internal/host/agents/mod.ts";
+import { validate } from "../../../../internal/operations/check/agents.ts";
+import { askDevices } from "../../../../internal/operations/check/devices.ts";
+import { GoodAnswers } from "../../../../internal/operations/check/good-answers.ts";
+import { parseUnit, unitStates } from "../../../../internal/operations/check/units.ts";
 import { clusterOf } from "../../../../internal/reports/check/mod.ts";
 import { inputOf } from "./cases.ts";
 

@@ -3,8 +3,8 @@ import { expect, test } from "bun:test";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { objections, snapshotOf } from "../../../../internal/administration/work/mod.ts";
-import { filledFiles, seenProcess } from "../../../../internal/command-support/check/data.ts";
-import { parseUnit } from "../../../../internal/command-support/check/units.ts";
+import { filledFiles, seenProcess } from "../../../../internal/operations/check/data.ts";
+import { parseUnit } from "../../../../internal/operations/check/units.ts";
 import {
   clusterOf,
   dataWatchesOf,

@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { fileSource } from "../../../../internal/command-support/check/source.ts";
+import { fileSource } from "../../../../internal/operations/check/source.ts";
 import { checkCluster, checkFailures, clusterOf } from "../../../../internal/reports/check/mod.ts";
 import { judge } from "../../../../internal/reports/status/mod.ts";
 import { EMPTY_CIB } from "../../../harness/config-file.ts";

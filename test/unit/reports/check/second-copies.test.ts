@@ -1,6 +1,6 @@
 /** From what systemd says of its units to the findings about second copies. */
 import { expect, test } from "bun:test";
-import { parseUnit, unitStates } from "../../../../internal/command-support/check/units.ts";
+import { parseUnit, unitStates } from "../../../../internal/operations/check/units.ts";
 import { clusterOf, planFor } from "../../../../internal/reports/check/mod.ts";
 import { inputOf, inspected, typed } from "./cases.ts";
 

@@ -1,15 +1,15 @@
 /** Folders that stand for the disks of two nodes, each with a stored CIB that has the unit `shop`. */
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
-import { reportSettings } from "../../../../internal/command-support/settings/mod.ts";
+import { serviceNamed } from "../../../../internal/foundations/cib/mod.ts";
+import { printXml } from "../../../../internal/foundations/xml/mod.ts";
+import { reportSettings } from "../../../../internal/operations/settings/mod.ts";
 import {
   changesOn,
   ownSettings,
   receive,
   signed,
-} from "../../../../internal/command-support/sync/mod.ts";
-import { serviceNamed } from "../../../../internal/foundations/cib/mod.ts";
-import { printXml } from "../../../../internal/foundations/xml/mod.ts";
+} from "../../../../internal/operations/sync/mod.ts";
 import { clusterOf, planFor } from "../../../../internal/reports/check/mod.ts";
 import type { SyncStep } from "../../../../internal/reports/settings/mod.ts";
 import { paperCluster, TIME } from "../../../harness/paper-cluster.ts";

@@ -1,12 +1,12 @@
 /** Both ends of `muster sync`, on real disks. */
 import { expect, test } from "bun:test";
 import * as fs from "node:fs";
-import { receive } from "../../../../internal/command-support/sync/mod.ts";
 import {
   attributesOf,
   setAttributes,
   withDescriptor,
 } from "../../../../internal/host/files/mod.ts";
+import { receive } from "../../../../internal/operations/sync/mod.ts";
 import type { Change } from "../../../../internal/reports/settings/mod.ts";
 import { musterBinary } from "../../../harness/sandbox-fixture.ts";
 import { scratch } from "../../../harness/scratch.ts";

@@ -5,7 +5,7 @@
  */
 import { expect, test } from "bun:test";
 import { replay } from "../../../../cmd/incident/replay.ts";
-import { readIncident } from "../../../../internal/command-support/incident/file.ts";
+import { readIncident } from "../../../../internal/operations/incident/file.ts";
 import { timelineFactsOf, timelineOf } from "../../../../internal/reports/timeline/mod.ts";
 import { records, type Said, timeline } from "./records.ts";
 
