@@ -6,6 +6,7 @@ import { LAB_DIR } from "../lab/harness/machines.ts";
 
 /** The commit of each release, the last one first. All that they stored must open in this version. */
 export const RELEASES = new Map([
+  ["0.7.0", "e49bf785"],
   ["0.6.0", "eaa0a10e"],
   ["0.5.0", "9a935c5e"],
   ["0.4.0", "16af2b6c"],

@@ -1,5 +1,5 @@
 /** What we are, and the releases whose behaviour we reproduce. */
-export const VERSION = "0.7.0";
+export const VERSION = "0.8.0";
 export const PACEMAKER_VERSION = "3.0.0";
 export const CRM_FEATURE_SET = "3.20.0";
 /** That of Pacemaker 3.0.2: all that a CIB of this feature set can say is known here. */
