@@ -9,6 +9,12 @@ const STOP_ALONE_MS = 10_000;
 /** How long a stop waits until the cluster knows what runs here. */
 const STOP_UNPROBED_MS = 60_000;
 
+const STAYS = {
+  vote: "This node keeps its vote until the other nodes have stopped their services",
+  watchdog:
+    "This node has no quorum and may still run a service, so its engine ends only when it is empty or has quorum again",
+};
+
 /** How a node stops: it asks the cluster to empty it, and goes when it is let go. */
 export class Leaving {
   readonly #parts: Parts;
@@ -20,8 +26,8 @@ export class Leaving {
   #detained = false;
   /** The ring ends after this engine. */
   #withRing = false;
-  /** It was let go while another node needed its vote. */
-  #keepsVote = false;
+  /** Why it is still here, although it was let go. */
+  #stays: keyof typeof STAYS | null = null;
   /** The value of the attribute `shutdown`. */
   #askedAt = 0;
 
@@ -103,18 +109,16 @@ export class Leaving {
   }
 
   leaveIfSpared(): void {
-    if (this.#keepsVote && this.released) this.leave();
+    if (this.#stays !== null && this.released) this.leave();
   }
 
   /** The cluster lets this node go. */
   leave(keepsVote = this.#parts.lastVotes.isNeeded): void {
-    if (keepsVote && !this.#keepsVote)
-      this.#parts.effects.log(
-        "notice",
-        "This node keeps its vote until the other nodes have stopped their services",
-      );
-    this.#keepsVote = keepsVote;
-    if (keepsVote) return;
+    // A next engine would take a clean end for an empty node, and feed the watchdog without quorum.
+    const stays = keepsVote ? "vote" : mayDisarm(this.#parts) ? null : "watchdog";
+    if (stays !== null && stays !== this.#stays) this.#parts.effects.log("notice", STAYS[stays]);
+    this.#stays = stays;
+    if (stays !== null) return;
     // A DC does not know what the one before it asked for.
     this.#detained = this.#parts.executor.local.busy;
     if (this.#detained) {
@@ -132,7 +136,7 @@ export class Leaving {
   exit(code: number, clean = false): void {
     this.#exited = true;
     if (code === ExitCode.OK) this.#parts.effects.record({ kind: "engine-stopped" });
-    this.#parts.watchdog?.leave(clean && mayDisarm(this.#parts));
+    this.#parts.watchdog?.leave(clean);
     this.#parts.effects.emit({ type: "exit", code, clean });
   }
 
@@ -151,7 +155,8 @@ export class Leaving {
         return;
       case "escalate":
         // A DC that only waits for other nodes' operations has stopped in order.
-        if (this.released && !this.#parts.executor.local.busy) return this.leave(false);
+        if (this.released && !this.#parts.executor.local.busy) this.leave(false);
+        if (this.#exited) return;
         effects.record({ kind: "stop-escalated" });
         this.exit(ExitCode.ERROR);
         return;

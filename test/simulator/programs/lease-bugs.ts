@@ -95,8 +95,8 @@ export const LEASE_BUGS: readonly Bug[] = [
   {
     name: "unheard-stop-disarms",
     file: "engine/node/leaving.ts",
-    from: "clean && mayDisarm(this.#parts)",
-    to: "clean",
+    from: 'mayDisarm(this.#parts) ? null : "watchdog"',
+    to: "null",
     test: [LEASE, "leaves its watchdog armed"],
   },
   {
@@ -165,7 +165,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   {
     name: "vote-leaves-too-early",
     file: "engine/node/leaving.ts",
-    from: "if (keepsVote) return;",
+    from: 'keepsVote ? "vote" : ',
     to: "",
     test: [LEASE, "halt all"],
   },

@@ -53,15 +53,15 @@ export function markBeforeStop(parts: Parts): void {
 }
 
 /**
- * Whether a stopping engine may turn the watchdog off. It may not if services stay here without
- * quorum: a lost node may have quorum, and count on this watchdog.
+ * Whether a stopping engine may turn the watchdog off, and so may end. It may not while it has no right to feed
+ * that watchdog: an absent node may have quorum, and count on the reset. Only a node that was seen to go down has not.
  */
-export function mayDisarm({ cib, executor, lease, membership, names }: Parts): boolean {
-  const { quorum } = membership;
-  if (!lease.isInEffect || quorum?.quorate || executor.local.services.length === 0) return true;
-  const isLost = ({ nodeId, uuid }: ClusterNode): boolean =>
-    !quorum?.members.includes(nodeId) && findNodeState(cib, uuid)?.get("expected") === "member";
-  return !names.configured.some(isLost);
+export function mayDisarm({ cib, lease, membership, names, watchdog }: Parts): boolean {
+  if (!lease.isInEffect || watchdog?.isUnwell !== true) return true;
+  return names.configured.every(({ nodeId, uuid }) => {
+    const state = findNodeState(cib, uuid) ?? lease.livingOn.forgotten.get(nodeId);
+    return membership.quorum?.members.includes(nodeId) || state?.get("expected") === "down";
+  });
 }
 
 /** A node takes its own mark away, and the DC sees to those of the nodes that are down. */

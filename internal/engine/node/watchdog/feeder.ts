@@ -91,7 +91,7 @@ export class Watchdog {
       return this.#report(this.#state(this.#watcher.disks));
     }
     this.#context.setTimer(Math.min(MOST_MS, this.#timeoutMs / FEEDS));
-    const starve = this.#fenced || this.#isUnwell;
+    const starve = this.#fenced || this.isUnwell;
     if (starve !== this.#starving) {
       const message = starve
         ? `The watchdog is not fed any more: this machine is reset within ${this.#timeoutMs}ms`
@@ -116,7 +116,7 @@ export class Watchdog {
   }
 
   /** With a lease, this is step 3 of the argument in internal/README.md. */
-  get #isUnwell(): boolean {
+  get isUnwell(): boolean {
     if (!this.#strict) return false;
     const lease = this.#context.lease?.();
     return lease ? !lease.isHeld && lease.doubt() !== null : !this.#quorate;
@@ -134,7 +134,7 @@ export class Watchdog {
     if (this.#fenced) return "fenced";
     // A node that has lost its disks misses its poison pill, and must not outlive it on its quorum.
     if (disks > 0 && this.#context.cluster().isBeingFenced) return "unwell";
-    return this.#isUnwell ? "unwell" : "well";
+    return this.isUnwell ? "unwell" : "well";
   }
 
   #report(state: ClusterReport["state"]): void {

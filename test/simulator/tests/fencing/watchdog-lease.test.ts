@@ -595,6 +595,29 @@ test("a node in maintenance that is stopped without quorum leaves its watchdog a
   expect([site.resets, cluster.world.violations]).toEqual([["node1"], []]);
 });
 
+test.each([
+  ["is restarted in maintenance", "maintenance node1 on", "shut-down; start-engine"],
+  [
+    "crashes and is stopped in maintenance",
+    "maintenance node1 on",
+    "kill-engine; start-engine; shut-down",
+  ],
+  ["is stopped, and a stop lies", "agent node1/app/stop lies", "shut-down"],
+])("a node that is cut off is reset, although its engine %s", (_, before, steps) => {
+  const site = siteOf();
+  const { cluster } = site;
+  site.strike(before);
+  cluster.run(2_000);
+  site.strike("isolate node1");
+  secondsUntil(site, () => cluster.machine("node1").engine!.quorum?.quorate === false);
+  for (const step of steps.split("; ")) {
+    site.strike(`${step} node1`);
+    cluster.run(1_500);
+  }
+  cluster.run(60_000);
+  expect([site.resets, cluster.world.violations]).toEqual([["node1"], []]);
+});
+
 test("a node whose ring runs without its engine holds up nobody after a restart of the switch", () => {
   const site = siteOf();
   site.strike("hold-engine node3");
