@@ -65,6 +65,11 @@ export const CORRECTIONS = {
     "It takes a VM or connection whose history was erased for stopped.",
     "simulator/tests/remote/unseen-services",
   ],
+  unseenRemoteNames: [
+    "Rules know the `#uname` and `#id` of a remote node or guest that has not been connected since the cluster started.",
+    "A rule that keeps probes away from all other nodes also matches this one, so a service that still runs there starts a second time.",
+    "simulator/tests/remote/unseen-remote",
+  ],
   probeMachinesFirst: [
     "Only probes run while the VM or container of a connected guest has no history.",
     "It takes the guest for down, stops dependent services and tells other replicas of a demotion.",

@@ -22,6 +22,7 @@ export function createNode(
     readReach(ws, node, null);
   }
   node.attributes.set("#kind", kind);
+  if (ws.corrects.unseenRemoteNames) node.attributes.set("#uname", name).set("#id", id);
   ws.nodesByIndex.push(node);
   enterId(ws, node);
   if (ws.nodesByName.has(name)) {

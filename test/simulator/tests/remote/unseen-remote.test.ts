@@ -46,3 +46,33 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([
+  ["never", "ne", "-INFINITY", "and"],
+  ["exclusive", "eq", "0", "or"],
+])(
+  "a rule with resource-discovery=%s knows its name, so a start elsewhere waits for it",
+  (discovery, operation, score, joined) => {
+    const remotes = ["far1", "far2"];
+    const resources =
+      service("app", MONITOR) + remotes.map((id) => connectionTo(id, MONITOR)).join("");
+    const names = remotes.map(
+      (name) =>
+        `<expression id="is-${name}" attribute="#uname" operation="${operation}" value="${name}"/>`,
+    );
+    const constraints = `<rsc_location id="only" rsc="app" resource-discovery="${discovery}">
+      <rule id="only-rule" score="${score}" boolean-op="${joined}">${names.join("")}</rule></rsc_location>`;
+    const device = { pcmk_host_list: "node1 node2 node3 far2" };
+    const cluster = new Site(1, cibOf({ resources, constraints, device }));
+    cluster.world.arrive("far1", "app", cluster.queue.nowMs);
+    cluster.remotes[0]!.hurt = true;
+    cluster.remotes[0]!.killDaemon();
+    cluster.run(200_000);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+    cluster.remotes[0]!.powerOff();
+    cluster.call("node2", "fenceConfirm", { node: "far1" });
+    cluster.run(100_000);
+    expect(cluster.world.where("app")).toEqual(["far2"]);
+  },
+  LIMIT_MS,
+);
