@@ -337,7 +337,8 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       if (!LOOKS.test(words)) changes.push(words);
       if (words.startsWith("crm_node")) return { ...done, stdout: "node1\n" };
       if (words.includes("wait_for_all")) return { ...done, stdout: "x (u8) = 1\n" };
-      if (words === "corosync-quorumtool -p -s") return { ...done, stdout: votesText(false, 2, 1) };
+      if (words === "corosync-quorumtool -p -s")
+        return { ...done, stdout: `Expected votes: 2\n${votesText(false, 2, 1)}` };
       return /^(corosync|attrd_updater -Q|stonith_admin -C)/.test(words)
         ? done
         : builtTool(argv, stdin ?? "", CIB);

@@ -83,8 +83,10 @@ export const quorum: Noun = {
       run: async () => (await import("../quorum/live.ts")).expectedVotes,
       usage: [
         {
-          synopsis: "expected-votes <votes>",
-          about: "Sets the expected votes of the running cluster until it is restarted.",
+          synopsis: "expected-votes <votes> [--force]",
+          about:
+            "Sets the expected votes of the running cluster until it is restarted. Without --force, " +
+            "they are not lowered while an absent node shows that it still runs.",
         },
       ],
     },

@@ -3,8 +3,9 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
+import { refuseStillRunning } from "../nodes/still-running.ts";
 import { HEURISTICS_FAIL, localDeviceStatus, usesDevice } from "../qdevice/service.ts";
-import { parseVotes, type Votes } from "./votes.ts";
+import { absentNodes, localVotes, parseVotes, type Votes } from "./votes.ts";
 
 /** The exit code of `corosync-quorumtool -s` when it has printed the votes of a side without quorum. */
 const NOT_QUORATE = 2;
@@ -42,19 +43,27 @@ async function describeDevice(context: PcsContext, votes: Votes): Promise<void> 
   );
 }
 
-/** `quorum expected-votes N`. */
+/**
+ * `quorum expected-votes N [--force]`. Fewer votes can give both sides of a split quorum. With fencing by watchdog,
+ * each then counts the other as fenced after a wait, so this is as good as a confirmation of all absent nodes.
+ */
 export async function expectedVotes(
   context: PcsContext,
   argv: string[],
   options: Options,
 ): Promise<void> {
-  options.allowOnly([]);
+  options.allowOnly(["--force"]);
   const votes = argv[0];
   if (votes === undefined || argv.length > 1) throw new CommandLineError();
   if (!/^\s*\+?\d+\s*$/.test(votes) || Number(votes) < 1) {
     throw new LibraryError(
       error(`'${votes}' is not a valid expected votes value, use positive integer`),
     );
+  }
+  const now = await localVotes(context);
+  if (now !== null && Number(votes) < now.expected) {
+    const absent = (await absentNodes(context, now)).flatMap(({ name }) => name ?? []);
+    await refuseStillRunning(context, absent, options.force);
   }
   const result = await context.env.tool(["corosync-quorumtool", "-e", String(Number(votes))]);
   if (result.code !== 0) {

@@ -1,5 +1,3 @@
-import { readCorosyncConf } from "../corosync/file.ts";
-import { nodesOf } from "../corosync/model.ts";
 import { confirmed } from "../frame/confirm.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
@@ -7,7 +5,7 @@ import { CommandLineError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { refuseStillRunning } from "../nodes/still-running.ts";
 import { confirmDown } from "../stonith/fence.ts";
-import { localVotes } from "./votes.ts";
+import { absentNodes, localVotes } from "./votes.ts";
 
 const POLL_MS = 100;
 const POLLS = 20;
@@ -54,9 +52,7 @@ async function awaitedNodes(context: PcsContext): Promise<string[]> {
     context.die("cluster is not waiting for nodes to establish quorum");
   const votes = await localVotes(context);
   if (votes === null) context.die("unable to check quorum status");
-  const absent = nodesOf(await readCorosyncConf(context)).filter(
-    (node) => !votes.members.some(({ id, name }) => id === node.nodeid || name === node.name),
-  );
+  const absent = await absentNodes(context, votes);
   if (absent.length === 0) context.die("no unjoined nodes found");
   return absent.map(
     ({ nodeid, name }) =>

@@ -2,12 +2,15 @@ import { tieVotes, type VoteCount, votesWithout } from "../../../foundations/bas
 import { readTieBreaker } from "../../../foundations/corosync-conf/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import type { TieRule } from "../../../ring/quorum/mod.ts";
+import { readCorosyncConf } from "../corosync/file.ts";
+import { type CorosyncNode, nodesOf } from "../corosync/model.ts";
 import type { PcsContext } from "../frame/context.ts";
 
 /** The votes of a partition, as corosync-quorumtool tells them. */
 export interface Votes extends VoteCount {
   quorate: boolean;
   needed: number;
+  expected: number;
   /** The total at which auto_tie_breaker decides, if it is on. */
   tie?: number;
   /** Only if auto_tie_breaker_node is set. */
@@ -43,14 +46,14 @@ export function parseVotes(text: string): Votes | null {
   }));
   if (Number.isNaN(total + needed) || members.length === 0) return null;
   const quorate = /^Quorate:\s+Yes/m.test(text);
-  const votes: Votes = { quorate, total, needed, members };
+  const votes: Votes = { quorate, total, needed, expected: number("Expected votes"), members };
   const [, cast, withheld] = /^ *0 +(\d+) +Qdevice(?: \(votes (\d+)\))?$/m.exec(text) ?? [];
   if (cast !== undefined)
     votes.device = { votes: Number(withheld ?? cast), casts: withheld === undefined };
   const rule = /^quorum\.auto_tie_breaker_node .*?= (.*)$/m.exec(text)?.[1];
   if (rule !== undefined) votes.tieRule = readTieBreaker(rule);
   const breaksTies = hasFlag(text, "AutoTieBreaker");
-  return breaksTies ? { ...votes, tie: tieVotes(number("Expected votes")) } : votes;
+  return breaksTies ? { ...votes, tie: tieVotes(votes.expected) } : votes;
 }
 
 /** With the CIB's names: the ring knows a node without a `name` in corosync.conf by its address. */
@@ -65,6 +68,13 @@ export function namedVotes(cib: Element, text: string): Votes | null {
 /** The votes of this machine's partition. */
 export async function localVotes(context: PcsContext): Promise<Votes | null> {
   return parseVotes((await context.env.tool(["corosync-quorumtool", "-p", "-s"])).stdout);
+}
+
+/** The nodes of corosync.conf that are not in this partition. */
+export async function absentNodes(context: PcsContext, votes: Votes): Promise<CorosyncNode[]> {
+  return nodesOf(await readCorosyncConf(context)).filter(
+    (node) => !votes.members.some(({ id, name }) => id === node.nodeid || name === node.name),
+  );
 }
 
 /** Whether the quorum goes when these nodes do. One that is down has no vote to take along. */

@@ -39,7 +39,8 @@ test.each<Partial<QuorumAnswer>>([
     "status",
   );
   const rule = more.flags ? `${RULE.key} (str) = ${RULE.value}` : "";
-  const { quorate: _, members, ...counts } = namedVotes(cib, text + rule)!;
+  const { quorate: _, expected, members, ...counts } = namedVotes(cib, text + rule)!;
+  expect(expected).toBe(4);
   expect(members.map(({ name }) => name)).toEqual(["node1", "node2"]);
   expect(votesOf(answer, more.flags ? [RULE] : [], cib)).toEqual({
     ...counts,

@@ -297,3 +297,25 @@ describe("a ring that fails to start", () => {
     expect(changes.slice(0, 2)).toEqual(["stop pacemaker", "stop corosync"]);
   });
 });
+
+describe("quorum expected-votes", () => {
+  const answers = (stopped: boolean) => async (): Promise<NodeAnswer> => ({
+    ok: true,
+    body: JSON.stringify({ stopped }),
+  });
+  const set = (votes: number) => ({ code: 0, changes: [`corosync-quorumtool -e ${votes}`] });
+  const run = (words: string, node2?: () => Promise<NodeAnswer>) =>
+    withNodeOff(`quorum expected-votes ${words}`, undefined, node2);
+
+  test("lowers nothing while an absent node still runs", async () => {
+    const stderr = expect.stringMatching(/node2 is not off.*--force/s);
+    expect(await run("1", answers(false))).toMatchObject({ code: 1, changes: [], stderr });
+    expect(await run("1 --force", answers(false))).toMatchObject(set(1));
+  });
+
+  test("goes on if that node is silent or stopped, and may always raise the votes", async () => {
+    expect(await run("1")).toMatchObject(set(1));
+    expect(await run("1", answers(true))).toMatchObject(set(1));
+    expect(await run("3", answers(false))).toMatchObject(set(3));
+  });
+});
