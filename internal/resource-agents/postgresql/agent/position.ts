@@ -83,8 +83,10 @@ export async function readSituation(
     readWitnesses(db),
     db.cluster.members(),
   ]);
-  const ends = [...ended.values()].flatMap((text) => {
-    const [timeline, lsn] = text.split(" ").map(Number);
+  // Only an instance that still runs cannot have missed a later promotion. A primary that was cut off has also told its lost
+  // standbys, and that value outlasts its own stop.
+  const ends = positions.flatMap(({ node }) => {
+    const [timeline, lsn] = ended.get(node)?.split(" ").map(Number) ?? [];
     return timeline === record?.timeline ? (lsn ?? []) : [];
   });
   const nodeCount = db.cluster.configuredNodes().length || Infinity;

@@ -91,6 +91,23 @@ test("nor does a former primary that boots alone", async () => {
   await expectWait(world, primary, former);
 });
 
+test("nor does a former primary that was cut off, has stopped in order, and returns without a boot", async () => {
+  const [world, former, primary] = await pair();
+  former.isCutOff = true;
+  // Its side is told of the lost instance, and empties itself before its watchdog would reset it.
+  const notified = { start: [], promote: [], demote: ["a"], stop: ["a"], active: ["a", "b"] };
+  for (const action of ["demote", "stop"]) {
+    const { process } = former.spawn(action, { notified });
+    former.role = "stopped";
+    await world.until(action, () => !process.isAlive);
+  }
+  former.isFenced = true;
+  await world.untilWrites();
+  primary.powerOff();
+  world.bringBack(former);
+  await expectWait(world, primary, former);
+});
+
 test("a primary that was alone returns alone", async () => {
   const [world, primary, standby] = await pair();
   standby.powerOff();

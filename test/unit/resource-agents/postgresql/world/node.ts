@@ -37,6 +37,8 @@ export class Node {
   checkpointMs = 0;
   processes: Process[] = [];
   attributes = new Map<string, string>();
+  /** What it has written under the names of nodes that it did not hear, by name and node. The cluster keeps that too. */
+  readonly ofAbsent = new Map<string, Map<string, string>>();
   /** Its copy of the cluster's configuration. */
   configuration = { version: 0, values: new Map<string, string>() };
   isOn = true;
@@ -91,6 +93,7 @@ export class Node {
     for (const process of this.processes) process.kill();
     Object.assign(this, { isOn: false, isCutOff: false, server: null, role: "stopped" });
     this.attributes.clear();
+    this.ofAbsent.clear();
     this.disk.remove(NOTES);
   }
 

@@ -310,13 +310,16 @@ function clusterOf(node: Node): Ports["cluster"] {
   return {
     attributes: async (name) =>
       new Map(
-        node.side.flatMap((each) => {
-          const value = each.attributes.get(name);
-          return value ? [[each.name, value] as const] : [];
-        }),
+        [
+          ...(node.ofAbsent.get(name) ?? []),
+          ...node.side.map((each) => [each.name, each.attributes.get(name) ?? ""] as const),
+        ].filter(([, value]) => value !== ""),
       ),
-    setAttribute: async (name, of, value) =>
-      void node.side.find((each) => each.name === of)?.attributes.set(name, value),
+    async setAttribute(name, of, value) {
+      const present = node.side.find((each) => each.name === of);
+      if (present) present.attributes.set(name, value);
+      else node.ofAbsent.getOrInsert(name, new Map()).set(of, value);
+    },
     permanent: async (name, of) => node.configuration.values.get(`${of} ${name}`) ?? "",
     async forgetPermanent(name, of) {
       for (const each of of === null ? world.nodes : [world.node(of)])

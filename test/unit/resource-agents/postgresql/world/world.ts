@@ -102,6 +102,8 @@ export class World {
     const all = this.members.map(({ configuration }) => configuration);
     const [newest] = all.sort((a, b) => b.version - a.version);
     for (const each of this.members) each.configuration = newest!;
+    for (const values of this.members.flatMap(({ ofAbsent }) => [...ofAbsent.values()]))
+      for (const { name } of this.members) values.delete(name);
   }
 
   /** As the status tells the administrator to. */
