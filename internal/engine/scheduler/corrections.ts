@@ -106,6 +106,11 @@ export const CORRECTIONS = {
     "It blocks the cancellation of the monitor, which the demotion waits for.",
     "simulator/tests/remote/inquorate",
   ],
+  orderAlreadyMet: [
+    "A stop or demotion that a one-way order puts after another resource's stop or demotion goes ahead if that resource is already stopped or demoted.",
+    "With a clone as the first resource, it blocks the stop in every plan after the demotion. The node then never finishes its shutdown.",
+    "unit/engine/scheduler/order-already-met",
+  ],
   // Failures
   failureExpiry: [
     "A failed start, promotion, demotion or migration does not expire before its recovery, nor does an operation that is under way. A monitor or stop whose failure expired before anything was done about it is repeated. A failure without a fail count is dated by its operation's end.",

@@ -1,8 +1,9 @@
 import { isTrue, parseBoolean } from "../../../foundations/base/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { pseudoAction } from "../actions/node-actions.ts";
-import { A, O, Variant } from "../model/constants.ts";
+import { A, O, Role, Variant } from "../model/constants.ts";
 import type { Resource } from "../model/resource.ts";
+import { primitivesOf } from "../model/resource-state.ts";
 import type { WorkingSet } from "../model/working-set.ts";
 import { newOrdering, orderResourceActions } from "../orderings/orderings.ts";
 import { scoreOf } from "../unpack/options.ts";
@@ -101,6 +102,8 @@ function orderTasks(
   flags: number,
 ): void {
   if (first !== then || firstTask !== thenTask) {
+    if (ws.corrects.orderAlreadyMet && isDown(thenTask) && isDone(first, firstTask))
+      flags &= ~O.asymmetric;
     orderResourceActions(ws, first, firstTask, then, thenTask, flags);
     if (!ws.corrects.bundleOrders) return;
     const promoted = thenTask === "promote" ? cloneThatFollows(then, first) : null;
@@ -112,6 +115,17 @@ function orderTasks(
   }
   const text = `Ignoring order of ${firstTask} of '${first.id}' after itself in constraint '${id}'`;
   ws.problem("error", text);
+}
+
+function isDown(task: string): boolean {
+  return task === "stop" || task === "demote";
+}
+
+/** Whether a resource is known to be where this stop or demotion would take it, so that there is none to wait for. */
+function isDone(resource: Resource, task: string): boolean {
+  const isThere = ({ activeOn, currentRole, roleDoubt }: Resource): boolean =>
+    task === "stop" ? activeOn.length === 0 : currentRole !== Role.promoted && roleDoubt === null;
+  return isDown(task) && primitivesOf(resource).every(isThere);
 }
 
 /**
