@@ -5,7 +5,7 @@ import { ExitCode } from "../../foundations/base/mod.ts";
 import { sanitizeId } from "../../foundations/cib/mod.ts";
 import { optionValue, parseConf, sectionsNamed } from "../../foundations/corosync-conf/mod.ts";
 import { Element, parseXml, printXml, xpathLiteral } from "../../foundations/xml/mod.ts";
-import { type Cluster, Failure, type Parameters } from "../../resource-agents/postgresql/mod.ts";
+import { type Cluster, Failure } from "../../resource-agents/postgresql/mod.ts";
 import { callEngine } from "../clients/mod.ts";
 import { Paths, textOrEmpty, underRoot } from "../os/mod.ts";
 
@@ -15,48 +15,51 @@ function refusal({ message }: LocalFailure): Failure {
   return new Failure(`cannot reach the cluster: ${message}`);
 }
 
-async function callCib(call: CibCall): Promise<string | null> {
-  const answer = await callEngine("cib", { ...call, client: "postgresql" });
+type Ask = typeof callEngine;
+
+async function callCib(ask: Ask, call: CibCall): Promise<string | null> {
+  const answer = await ask("cib", { ...call, client: "postgresql" });
   if (answer.ok) return answer.value.output;
   if (answer.error.code === ExitCode.NOSUCH && call.operation !== "modify") return null;
   throw refusal(answer.error);
 }
 
 /** The elements of this name that the path selects. */
-async function query(xpath: string, name = "nvpair"): Promise<Element[]> {
+async function query(ask: Ask, xpath: string, name = "nvpair"): Promise<Element[]> {
   const call: CibCall = { operation: "query", xpath, noChildren: true };
-  const found = parseXml((await callCib(call)) ?? "<xpath-query/>");
+  const found = parseXml((await callCib(ask, call)) ?? "<xpath-query/>");
   if (!found.ok) throw new Failure("cannot read the configuration of the cluster");
   return found.value.name === name ? [found.value] : found.value.elements(name);
 }
 
-function permanentPairs(name: string, node: string | null): Promise<Element[]> {
+function permanentPairs(ask: Ask, name: string, node: string | null): Promise<Element[]> {
   const which = node === null ? "" : `[@uname=${xpathLiteral(node)}]`;
   const sets = `/cib/configuration/nodes/node${which}/instance_attributes`;
-  return query(`${sets}/nvpair[@name=${xpathLiteral(name)}]`);
+  return query(ask, `${sets}/nvpair[@name=${xpathLiteral(name)}]`);
 }
 
-async function propertyPair(name: string): Promise<Element | undefined> {
+async function propertyPair(ask: Ask, name: string): Promise<Element | undefined> {
   const set = `/cib/configuration/crm_config/cluster_property_set[@id='${RECORD_SET}']`;
-  return (await query(`${set}/nvpair[@name=${xpathLiteral(name)}]`))[0];
+  return (await query(ask, `${set}/nvpair[@name=${xpathLiteral(name)}]`))[0];
 }
 
-async function knownNodes(): Promise<ClusterInfo["peers"]> {
-  const info = await callEngine("info", {});
+async function knownNodes(ask: Ask): Promise<ClusterInfo["peers"]> {
+  const info = await ask("info", {});
   if (!info.ok) throw refusal(info.error);
   return info.value.peers;
 }
 
-export function clusterOf({ node: self }: Parameters): Cluster {
+/** The simulator gives its own way to `ask` the engine. */
+export function clusterOf(self: string, ask: Ask = callEngine): Cluster {
   return {
     async attributes(name) {
-      const answer = await callEngine("attributeQuery", { name, allNodes: true });
+      const answer = await ask("attributeQuery", { name, allNodes: true });
       if (!answer.ok && answer.error.code !== ExitCode.NOSUCH) throw refusal(answer.error);
       const values = answer.ok ? answer.value.values : [];
       return new Map(values.flatMap(({ node, value }) => (value ? [[node, value] as const] : [])));
     },
     async setAttribute(name, node, value, { isPrivate, wait }) {
-      const answer = await callEngine("attributeUpdate", {
+      const answer = await ask("attributeUpdate", {
         name,
         node,
         value: value || null,
@@ -66,27 +69,28 @@ export function clusterOf({ node: self }: Parameters): Cluster {
       });
       if (!answer.ok) throw refusal(answer.error);
     },
-    permanent: async (name, node) => (await permanentPairs(name, node))[0]?.get("value") ?? "",
+    permanent: async (name, node) => (await permanentPairs(ask, name, node))[0]?.get("value") ?? "",
     async forgetPermanent(name, node) {
-      for (const { id } of await permanentPairs(name, node)) {
+      for (const { id } of await permanentPairs(ask, name, node)) {
         const input = printXml(new Element("nvpair", { id, name }));
-        await callCib({ operation: "delete", scope: "nodes", input });
+        await callCib(ask, { operation: "delete", scope: "nodes", input });
       }
     },
-    property: async (name) => (await propertyPair(name))?.get("value") ?? "",
+    property: async (name) => (await propertyPair(ask, name))?.get("value") ?? "",
     async saveProperty(name, value) {
-      const old = await propertyPair(name);
+      const old = await propertyPair(ask, name);
       if (old?.get("value") === value) return;
       const id = old?.id ?? sanitizeId(`${RECORD_SET}-${name}`);
       const pair = new Element("nvpair", { id, name, value });
       const input = printXml(new Element("cluster_property_set", { id: RECORD_SET }, [pair]));
-      await callCib({ operation: "modify", scope: "crm_config", input, allowCreate: true });
+      await callCib(ask, { operation: "modify", scope: "crm_config", input, allowCreate: true });
     },
-    members: async () => (await knownNodes()).flatMap(({ name, member }) => (member ? name : [])),
+    members: async () =>
+      (await knownNodes(ask)).flatMap(({ name, member }) => (member ? name : [])),
     async peers() {
       // The cluster expects a node to be down once it has been fenced or has left in order, and until it joins again.
-      const down = await query("/cib/status/node_state[@expected='down']", "node_state");
-      return (await knownNodes())
+      const down = await query(ask, "/cib/status/node_state[@expected='down']", "node_state");
+      return (await knownNodes(ask))
         .filter(({ name }) => name !== self)
         .map(({ uuid, engine }) => ({
           isPresent: engine,
@@ -94,7 +98,7 @@ export function clusterOf({ node: self }: Parameters): Cluster {
         }));
     },
     async lacksQuorum() {
-      const info = await callEngine("info", {}, { timeoutMs: 1_000 });
+      const info = await ask("info", {}, { timeoutMs: 1_000 });
       return info.ok && !info.value.quorate;
     },
     configuredNodes() {

@@ -6,6 +6,7 @@ import {
   Notes,
   type Parameters,
   type Paths,
+  type Told,
 } from "../../resource-agents/postgresql/mod.ts";
 import { callEngine } from "../clients/mod.ts";
 import { entryOf, textOrEmpty } from "../os/mod.ts";
@@ -21,16 +22,14 @@ function parameter(name: string): string {
 
 /** A started instance keeps its paths, whatever is installed meanwhile, unless they are asked for `anew`. */
 export async function readInstance(anew: boolean): Promise<Instance> {
-  const id = (process.env["OCF_RESOURCE_INSTANCE"] ?? "").replace(/:\d+$/, "");
-  const run = join(process.env["HA_RSCTMP"] ?? "/run/resource-agents", `postgresql-${id}`);
+  const told = toldBy(process.env);
+  const run = join(process.env["HA_RSCTMP"] ?? "/run/resource-agents", `postgresql-${told.id}`);
   const notes = new Notes(NOTE_FILES, run);
   const port = parameter("pgport") || "5432";
   const noted = anew ? null : notes.get("paths");
   const paths = noted ?? findPaths(port);
-  const nodesOf = (what: string): string[] =>
-    parameter(`CRM_meta_notify_${what}_uname`).split(" ").filter(Boolean);
   const parameters: Parameters = {
-    id,
+    ...told,
     node: parameter("CRM_meta_on_node") || (await ownName()),
     run,
     ...paths,
@@ -41,19 +40,7 @@ export async function readInstance(anew: boolean): Promise<Instance> {
     port,
     socketFolder: parameter("pghost") || "/var/run/postgresql",
     owner: ownerOf(parameter("system_user") || "postgres", noted && notes),
-    ...synchronyOf(parameter("synchronous")),
-    instances: Number(parameter("CRM_meta_clone_max")) || 1,
     beganMs: sinceBootMs() - performance.now(),
-    timeoutMs: Number(parameter("CRM_meta_timeout")) || 120_000,
-    notifies: /^(true|yes|on|y|1)$/.test(parameter("CRM_meta_notify")),
-    notification: `${parameter("CRM_meta_notify_type")}-${parameter("CRM_meta_notify_operation")}`,
-    notified: {
-      start: nodesOf("start"),
-      stop: nodesOf("stop"),
-      promote: nodesOf("promote"),
-      demote: nodesOf("demote"),
-      active: nodesOf("active"),
-    },
   };
   return {
     ...parameters,
@@ -64,7 +51,29 @@ export async function readInstance(anew: boolean): Promise<Instance> {
     server: serverOf(parameters),
     local: localQueries(parameters),
     remote: remoteQueries(parameters),
-    cluster: clusterOf(parameters),
+    cluster: clusterOf(parameters.node),
+  };
+}
+
+/** The parameters that do not depend on the machine. */
+export function toldBy(env: Record<string, string | undefined>): Told {
+  const meta = (name: string): string => env[`OCF_RESKEY_CRM_meta_${name}`] ?? "";
+  const nodesOf = (what: string): string[] =>
+    meta(`notify_${what}_uname`).split(" ").filter(Boolean);
+  return {
+    id: (env["OCF_RESOURCE_INSTANCE"] ?? "").replace(/:\d+$/, ""),
+    ...synchronyOf(env["OCF_RESKEY_synchronous"] ?? ""),
+    instances: Number(meta("clone_max")) || 1,
+    timeoutMs: Number(meta("timeout")) || 120_000,
+    notifies: /^(true|yes|on|y|1)$/.test(meta("notify")),
+    notification: `${meta("notify_type")}-${meta("notify_operation")}`,
+    notified: {
+      start: nodesOf("start"),
+      stop: nodesOf("stop"),
+      promote: nodesOf("promote"),
+      demote: nodesOf("demote"),
+      active: nodesOf("active"),
+    },
   };
 }
 

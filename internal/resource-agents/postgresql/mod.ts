@@ -3,7 +3,7 @@
  * their facts and carries them out, through the ports that `host/postgresql` makes real.
  */
 export { isAction, perform, WORKER_ACTION } from "./agent/actions.ts";
-export { Failure, type Instance, messageOf, type Parameters } from "./agent/instance.ts";
+export { Failure, type Instance, messageOf, type Parameters, type Told } from "./agent/instance.ts";
 export { type NoteFiles, Notes, type Paths } from "./agent/notes.ts";
 export * from "./agent/ports.ts";
 export { lsnNumber, lsnText } from "./log.ts";

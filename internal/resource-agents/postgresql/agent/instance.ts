@@ -4,8 +4,24 @@ import type { Synchrony } from "../alone.ts";
 import type { Notes, Paths } from "./notes.ts";
 import type { Ports } from "./ports.ts";
 
-export interface Parameters extends Paths {
+/** What the cluster tells an action. */
+export interface Told {
   id: string;
+  synchronous: Synchrony;
+  /** The parameter's value, if it is none that the agent knows. Commits then always wait. */
+  unknownSynchrony?: string;
+  /** How many nodes are meant to run the database. */
+  instances: number;
+  timeoutMs: number;
+  /** The clone has notify=true. */
+  notifies: boolean;
+  /** Such as "pre-promote". */
+  notification: string;
+  /** The nodes on which the present transition does this, or on which the resource is active. */
+  notified: Record<"start" | "stop" | "promote" | "demote" | "active", string[]>;
+}
+
+export interface Parameters extends Told, Paths {
   node: string;
   /** The folder of the notes. */
   run: string;
@@ -17,20 +33,8 @@ export interface Parameters extends Paths {
   socketFolder: string;
   /** The numbers are NaN if there is no such account. */
   owner: { name: string; uid: number; gid: number; home: string };
-  synchronous: Synchrony;
-  /** The parameter's value, if it is none that the agent knows. Commits then always wait. */
-  unknownSynchrony?: string;
-  /** How many nodes are meant to run the database. */
-  instances: number;
-  /** When the action began, by `Machine.nowMs`, and how long it may take. */
+  /** When the action began, by `Machine.nowMs`. */
   beganMs: number;
-  timeoutMs: number;
-  /** The clone has notify=true. */
-  notifies: boolean;
-  /** Such as "pre-promote". */
-  notification: string;
-  /** The nodes on which the present transition does this, or on which the resource is active. */
-  notified: Record<"start" | "stop" | "promote" | "demote" | "active", string[]>;
 }
 
 export interface Instance extends Parameters, Ports {

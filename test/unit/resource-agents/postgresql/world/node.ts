@@ -1,18 +1,12 @@
-/** A made-up machine, on which the real agent runs. */
+/** A machine of the made-up cluster, which keeps the attributes and the configuration itself. */
 
-import { Ocf } from "../../../../../internal/foundations/base/mod.ts";
-import {
-  Failure,
-  type Instance,
-  Notes,
-  type Parameters,
-  perform,
-  WORKER_ACTION,
+import type {
+  Cluster,
+  Parameters,
 } from "../../../../../internal/resource-agents/postgresql/mod.ts";
-import { Disk, OWNER_UID } from "./disk.ts";
-import { portsOf } from "./ports.ts";
-import { DATA, type Data, NOTES, type Postgres } from "./postgres.ts";
-import { Killed, Process } from "./time.ts";
+import { Host } from "./host.ts";
+import type { Postgres } from "./postgres.ts";
+import type { Process, Time } from "./time.ts";
 import type { World } from "./world.ts";
 
 /** As in the example. */
@@ -25,17 +19,9 @@ const TIMEOUTS_MS: Record<string, number> = {
 
 export type Call = Partial<Pick<Parameters, "notification" | "notified">>;
 
-export class Node {
+export class Node extends Host {
   readonly world: World;
-  readonly name: string;
-  readonly disk = new Disk();
-  /** The administrator's. */
-  readonly settings: Record<string, string> = { max_connections: "100", hba_file: "/etc/hba" };
-  server: Postgres | null = null;
-  refusesToStart = false;
-  /** How long a checkpoint in the background keeps its server's checkpointer busy. */
-  checkpointMs = 0;
-  processes: Process[] = [];
+  readonly time: Time;
   attributes = new Map<string, string>();
   /** What it has written under the names of nodes that it did not hear, by name and node. The cluster keeps that too. */
   readonly ofAbsent = new Map<string, Map<string, string>>();
@@ -48,25 +34,19 @@ export class Node {
   isBlocked = false;
   /** Of its instance, as the cluster knows it. */
   role: "stopped" | "unpromoted" | "promoted" = "stopped";
-  starts = 0;
-  rewinds = 0;
-  copies = 0;
-  /** Called before each step of the agent that changes something. */
-  onStep: ((what: string, process: Process) => void) | null = null;
 
   constructor(world: World, name: string) {
+    super(name);
     this.world = world;
-    this.name = name;
-    for (const path of ["/bin/pg_ctl", "/etc/hba", "/db/readme", "/run/readme"])
-      this.disk.put(path, "");
+    this.time = world.time;
   }
 
-  get data(): Data | null {
-    return this.disk.data<Data>(`${DATA}/global/pg_control`);
+  get hasClients(): boolean {
+    return this.role === "promoted";
   }
 
-  get limit(): number {
-    return Number(this.settings["max_connections"]);
+  clusterPort(): Cluster {
+    return clusterOf(this);
   }
 
   /** The nodes that it hears, and itself. */
@@ -74,7 +54,6 @@ export class Node {
     return this.isCutOff ? [this] : this.world.members;
   }
 
-  /** The server of that node, if it is a primary that this node can connect to. */
   reach(name: string): Postgres | null {
     const other = this.side.find((each) => each.name === name);
     return other?.server?.isPrimary && !other.isBlocked && !this.isBlocked ? other.server : null;
@@ -88,55 +67,62 @@ export class Node {
     for (const each of this.side) each.configuration = next;
   }
 
-  powerOff(): void {
+  override powerOff(): void {
     this.world.note(`${this.name} loses power`);
-    for (const process of this.processes) process.kill();
-    Object.assign(this, { isOn: false, isCutOff: false, server: null, role: "stopped" });
+    super.powerOff();
+    Object.assign(this, { isOn: false, isCutOff: false, role: "stopped" });
     this.attributes.clear();
     this.ofAbsent.clear();
-    this.disk.remove(NOTES);
   }
 
-  /** An action that is killed, or that takes too long, has failed. */
+  /** An action that takes too long is killed. */
   spawn(action: string, call: Call = {}): { process: Process; code: Promise<number> } {
-    const process = new Process();
-    this.processes = [...this.processes.filter(({ isAlive }) => isAlive), process];
-    const db = this.#instance(process, TIMEOUTS_MS[action] ?? 60_000, call);
-    if (action !== WORKER_ACTION)
-      void this.world.time.sleep(db.timeoutMs).then(() => process.kill());
-    const done = perform(db, action).catch((error: unknown) => {
-      if (error instanceof TypeError) this.world.violate(error.stack!);
-      if (!(error instanceof Killed)) this.world.note(`${action} on ${this.name}: ${error}`);
-      return error instanceof Failure ? error.code : Ocf.error;
-    });
-    const code = Promise.race([done, process.ended.then(() => Ocf.error)]);
-    return { process, code: code.finally(() => process.kill()) };
-  }
-
-  #instance(process: Process, timeoutMs: number, call: Call): Instance {
-    const ports = portsOf(this, process);
-    return {
-      ...ports,
-      notes: new Notes(ports.files, NOTES),
+    const timeoutMs = TIMEOUTS_MS[action] ?? 60_000;
+    const spawned = this.run(action, {
       id: "db",
-      node: this.name,
-      run: NOTES,
-      port: "5432",
-      socketFolder: "/tmp",
-      bindir: "/bin",
-      pgdata: "/etc",
-      datadir: DATA,
-      aside: `${DATA}.muster`,
-      isFolderNamed: false,
-      owner: { name: "postgres", uid: OWNER_UID, gid: OWNER_UID, home: "/db" },
       synchronous: this.world.synchronous,
       instances: this.world.nodes.length,
-      beganMs: this.world.time.nowMs,
       timeoutMs,
       notifies: true,
       notification: "",
       notified: { start: [], stop: [], promote: [], demote: [], active: [] },
       ...call,
-    };
+    });
+    void this.time.sleep(timeoutMs).then(() => spawned.process.kill());
+    return spawned;
   }
+}
+
+/** A change reaches the nodes on this side of a cut. */
+function clusterOf(node: Node): Cluster {
+  const { world } = node;
+  return {
+    attributes: async (name) =>
+      new Map(
+        [
+          ...(node.ofAbsent.get(name) ?? []),
+          ...node.side.map((each) => [each.name, each.attributes.get(name) ?? ""] as const),
+        ].filter(([, value]) => value !== ""),
+      ),
+    async setAttribute(name, of, value) {
+      const present = node.side.find((each) => each.name === of);
+      if (present) present.attributes.set(name, value);
+      else node.ofAbsent.getOrInsert(name, new Map()).set(of, value);
+    },
+    permanent: async (name, of) => node.configuration.values.get(`${of} ${name}`) ?? "",
+    async forgetPermanent(name, of) {
+      for (const each of of === null ? world.nodes : [world.node(of)])
+        node.configure(`${each.name} ${name}`, "");
+    },
+    property: async (name) => node.configuration.values.get(name) ?? "",
+    saveProperty: async (name, value) => node.configure(name, value),
+    members: async () => node.side.map(({ name }) => name),
+    peers: async () =>
+      world.nodes
+        .filter((each) => each !== node)
+        .map((each) => ({ isPresent: node.side.includes(each), isDown: each.isFenced })),
+    lacksQuorum: async () => node.isCutOff,
+    configuredNodes: () => world.nodes.map(({ name }) => ({ name, addresses: [name] })),
+    key: () => new Uint8Array(8),
+  };
 }

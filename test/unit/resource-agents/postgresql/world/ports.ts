@@ -5,10 +5,9 @@ import {
   Failure,
   type Ports,
   QueryFailure,
-  WORKER_ACTION,
 } from "../../../../../internal/resource-agents/postgresql/mod.ts";
 import { segmentOf } from "../rules.ts";
-import type { Node } from "./node.ts";
+import type { Host } from "./host.ts";
 import {
   controlOf,
   DATA,
@@ -39,7 +38,7 @@ const AT_ONCE =
 
 const KINDS = new Map<string, { isChange: boolean; isAtOnce: boolean }>();
 
-export function portsOf(node: Node, process: Process): Ports {
+export function portsOf(node: Host, process: Process, startWorker: () => Process): Ports {
   const guarded = (name: string, call: (...words: unknown[]) => unknown): unknown => {
     const { isChange, isAtOnce } = KINDS.getOrInsertComputed(name, () => ({
       isChange: CHANGES.test(name),
@@ -52,7 +51,7 @@ export function portsOf(node: Node, process: Process): Ports {
     };
     if (isAtOnce) return (...words: unknown[]) => (mayGoOn(words) ? call(...words) : killed());
     return async (...words: unknown[]) => {
-      await node.world.time.sleep(CALL_MS);
+      await node.time.sleep(CALL_MS);
       return mayGoOn(words) ? call(...words) : never();
     };
   };
@@ -65,20 +64,20 @@ export function portsOf(node: Node, process: Process): Ports {
     }
   };
   const ports: Ports = {
-    machine: machineOf(node, process),
+    machine: machineOf(node, process, startWorker),
     files: node.disk.asPort(),
     programs: programsOf(node, process),
     server: serverOf(node),
     local: localOf(node),
     remote: remoteOf(node),
-    cluster: clusterOf(node),
+    cluster: node.clusterPort(),
   };
   guard("", ports as never);
   return ports;
 }
 
-function machineOf(node: Node, process: Process): Ports["machine"] {
-  const { time } = node.world;
+function machineOf(node: Host, process: Process, startWorker: () => Process): Ports["machine"] {
+  const { time } = node;
   const worker = (pid: number): Process | undefined =>
     node.processes.find((one) => one.pid === pid);
   return {
@@ -90,7 +89,7 @@ function machineOf(node: Node, process: Process): Ports["machine"] {
     hasProgram: () => true,
     canSyncWholeDisk: () => true,
     pid: () => process.pid,
-    startWorker: async () => node.spawn(WORKER_ACTION).process.pid,
+    startWorker: async () => startWorker().pid,
     isWorker: (pid) => worker(pid)?.isAlive === true,
     async killWorker(pid) {
       worker(pid)?.kill();
@@ -99,23 +98,23 @@ function machineOf(node: Node, process: Process): Ports["machine"] {
   };
 }
 
-function primaryAt(node: Node, connection: string): Postgres {
+function primaryAt(node: Host, connection: string): Postgres {
   const primary = node.reach(/^host=(\S+)/.exec(connection)![1]!);
   if (primary === null) throw new QueryFailure("connection refused", "refused");
   return primary;
 }
 
-function programsOf(node: Node, process: Process): Ports["programs"] {
+function programsOf(node: Host, process: Process): Ports["programs"] {
   const { disk, world } = node;
   const data = (): Data => node.data ?? fail("pg_controldata: no such file");
   /** The work is half done when it can be interrupted. */
   const halfway = async (what: string): Promise<void> => {
-    await world.time.sleep(1_000);
+    await node.time.sleep(1_000);
     if (process.isAlive) node.onStep?.(`the middle of ${what}`, process);
     if (!process.isAlive) await never();
   };
   const takeFiles = (folder: string, primary: Postgres): void => {
-    disk.put(`${folder}/backup_label`, `${world.time.nowMs}`);
+    disk.put(`${folder}/backup_label`, `${node.time.nowMs}`);
     disk.put(`${folder}/muster.origin`, primary.disk.read(`${DATA}/muster.origin`)!);
   };
   return {
@@ -131,7 +130,7 @@ function programsOf(node: Node, process: Process): Ports["programs"] {
         if (disk.list(each).length > 0) fail(`pg_basebackup: ${each} is not empty`);
       const snapshot = (): Data => ({
         ...structuredClone(primaryAt(node, connection).data),
-        id: `copy ${world.time.nowMs}`,
+        id: `copy ${node.time.nowMs}`,
         slots: new Map(),
         isDamaged: true,
       });
@@ -159,7 +158,7 @@ function programsOf(node: Node, process: Process): Ports["programs"] {
   };
 }
 
-function serverOf(node: Node): Ports["server"] {
+function serverOf(node: Host): Ports["server"] {
   const { disk, world } = node;
   return {
     state: () =>
@@ -183,9 +182,9 @@ function serverOf(node: Node): Ports["server"] {
       return "";
     },
     async promote(limitMs) {
-      const deadline = world.time.nowMs + limitMs;
-      while (node.server?.replay === "read" && world.time.nowMs < deadline)
-        await world.time.sleep(100);
+      const deadline = node.time.nowMs + limitMs;
+      while (node.server?.replay === "read" && node.time.nowMs < deadline)
+        await node.time.sleep(100);
       if (node.server?.replay === "paused") node.server = null;
       if (node.server?.replay !== "running") return fail("pg_ctl: server did not promote");
       node.server.promote();
@@ -204,12 +203,12 @@ function serverOf(node: Node): Ports["server"] {
   };
 }
 
-function localOf(node: Node): Ports["local"] {
+function localOf(node: Host): Ports["local"] {
   const { world } = node;
   const server = async (limitMs = QUERY_MS): Promise<Postgres> => {
     const health = node.server?.health ?? "well";
     const needsMs = typeof health === "object" ? health.busyMs : health === "well" ? 0 : Infinity;
-    if (needsMs > 0) await world.time.sleep(Math.min(needsMs, limitMs));
+    if (needsMs > 0) await node.time.sleep(Math.min(needsMs, limitMs));
     if (needsMs > limitMs) throw new QueryFailure("no answer", "silent");
     if (!node.server?.isOpen) throw new QueryFailure("not accepting connections", "refused");
     return node.server;
@@ -247,7 +246,7 @@ function localOf(node: Node): Ports["local"] {
     },
     sending: async () => sending(await server()),
     async doCommitsWait() {
-      await world.time.sleep(300);
+      await node.time.sleep(300);
       return (await server()).commitsWait;
     },
     checkpoint: async (limitMs) => checkpoint(await server(limitMs)),
@@ -256,7 +255,7 @@ function localOf(node: Node): Ports["local"] {
       checkpoint(own);
       if (node.checkpointMs === 0) return;
       own.isCheckpointerBusy = true;
-      void world.time.sleep(node.checkpointMs).then(() => (own.isCheckpointerBusy = false));
+      void node.time.sleep(node.checkpointMs).then(() => (own.isCheckpointerBusy = false));
     },
     async endSenders() {},
     async endReaders() {
@@ -282,7 +281,7 @@ function reserve({ slots, oldest, log }: Data, name: string): void {
   if (!slots.has(name)) slots.set(name, Math.max(oldest, log.length - 16));
 }
 
-function remoteOf(node: Node): Ports["remote"] {
+function remoteOf(node: Host): Ports["remote"] {
   const dataAt = (connection: string): Data => primaryAt(node, connection).data;
   return {
     async identify(connection) {
@@ -301,40 +300,6 @@ function remoteOf(node: Node): Ports["remote"] {
       reserve(dataAt(connection), name);
       return true;
     },
-  };
-}
-
-/** A change reaches the nodes on this side of a cut. */
-function clusterOf(node: Node): Ports["cluster"] {
-  const { world } = node;
-  return {
-    attributes: async (name) =>
-      new Map(
-        [
-          ...(node.ofAbsent.get(name) ?? []),
-          ...node.side.map((each) => [each.name, each.attributes.get(name) ?? ""] as const),
-        ].filter(([, value]) => value !== ""),
-      ),
-    async setAttribute(name, of, value) {
-      const present = node.side.find((each) => each.name === of);
-      if (present) present.attributes.set(name, value);
-      else node.ofAbsent.getOrInsert(name, new Map()).set(of, value);
-    },
-    permanent: async (name, of) => node.configuration.values.get(`${of} ${name}`) ?? "",
-    async forgetPermanent(name, of) {
-      for (const each of of === null ? world.nodes : [world.node(of)])
-        node.configure(`${each.name} ${name}`, "");
-    },
-    property: async (name) => node.configuration.values.get(name) ?? "",
-    saveProperty: async (name, value) => node.configure(name, value),
-    members: async () => node.side.map(({ name }) => name),
-    peers: async () =>
-      world.nodes
-        .filter((each) => each !== node)
-        .map((each) => ({ isPresent: node.side.includes(each), isDown: each.isFenced })),
-    lacksQuorum: async () => node.isCutOff,
-    configuredNodes: () => world.nodes.map(({ name }) => ({ name, addresses: [name] })),
-    key: () => new Uint8Array(8),
   };
 }
 

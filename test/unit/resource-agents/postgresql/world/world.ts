@@ -1,14 +1,10 @@
-/**
- * A cluster in memory, with the real agent on each node and a client that writes. Minutes pass in milliseconds.
- * It always checks that one server at most is a primary, and that this one has every commit that the client was told of.
- */
+/** A cluster in memory, with the real agent on each node and a client that writes. Minutes pass in milliseconds. */
 import type { Synchrony } from "../rules.ts";
 import { Manager } from "./manager.ts";
 import { Node } from "./node.ts";
-import { DATA, type Data, isComplete, type Postgres, TABLESPACE, writeData } from "./postgres.ts";
+import { isComplete, type Postgres } from "./postgres.ts";
+import { Servers, TICK_MS } from "./servers.ts";
 import { Time } from "./time.ts";
-
-const TICK_MS = 250;
 
 interface Options {
   size?: number;
@@ -17,19 +13,15 @@ interface Options {
   hasArchive?: boolean;
 }
 
-export class World {
+export class World extends Servers<Node> {
   readonly time = new Time();
   readonly manager = new Manager(this);
   readonly nodes: Node[];
   readonly synchronous: Synchrony;
   readonly hasTablespace: boolean;
-  readonly acknowledged: number[] = [];
   /** The longest time without an acknowledged commit. A test can set it back. */
   outageMs = 0;
-  /** The client writes nothing. */
-  isIdle = false;
   #acknowledgedMs = 0;
-  #checked: Postgres | null = null;
   readonly #story: string[] = [];
   #violation: string | null = null;
 
@@ -43,6 +35,7 @@ export class World {
   }
 
   private constructor({ size = 3, hasTablespace = false, hasArchive, synchronous }: Options) {
+    super();
     this.synchronous = synchronous ?? (size === 2 ? "when-possible" : "always");
     this.hasTablespace = hasTablespace;
     this.nodes = ["a", "b", "c"].slice(0, size).map((name) => new Node(this, name));
@@ -50,39 +43,13 @@ export class World {
       if (hasArchive) node.settings["restore_command"] = "fetch %f %p";
       void this.manager.watch(node);
     }
-    const data: Data = {
-      id: "first",
-      system: "7",
-      state: "shut down",
-      isDamaged: false,
-      slots: new Map(),
-      log: [0],
-      replayed: 1,
-      oldest: 0,
-      leastEnd: 0,
-      limits: { max_connections: 100 },
-      timelines: [{ id: 1, begin: 0 }],
-      checkpointTimeline: 1,
-    };
-    writeData(this.node("a").disk, DATA, data, hasTablespace ? TABLESPACE : null);
+    this.createOn(this.node("a"));
     void this.manager.run();
     void this.#serve();
   }
 
-  node(name: string): Node {
-    return this.nodes.find((node) => node.name === name)!;
-  }
-
   get members(): Node[] {
     return this.nodes.filter(({ isOn, isCutOff }) => isOn && !isCutOff);
-  }
-
-  get primary(): Node | undefined {
-    return this.nodes.find(({ server }) => server?.isPrimary);
-  }
-
-  standbysOf(primary: Postgres): Postgres[] {
-    return this.nodes.flatMap(({ server }) => (server?.source === primary ? server : []));
   }
 
   note(line: string): void {
@@ -112,35 +79,11 @@ export class World {
     node.configure(`${node.name} db-${order}`, timeline);
   }
 
-  shutDown(server: Postgres): void {
-    server.data.state = server.isPrimary ? "shut down" : "shut down in recovery";
-    if (server.isPrimary) server.append();
-    for (const standby of this.standbysOf(server)) if (!standby.isDeaf) standby.receive(server);
-  }
-
   async #serve(): Promise<never> {
     for (; ; await this.time.sleep(TICK_MS)) {
-      const [primary = null, second] = this.nodes.flatMap(({ server }) =>
-        server?.isPrimary ? server : [],
-      );
-      if (second !== undefined) this.violate("two servers are primaries");
-      if (primary !== null && primary !== this.#checked) this.#check(primary);
-      const takesClients = primary?.health === "well" && this.primary!.role === "promoted";
-      if (takesClients && !this.isIdle) primary.waiting.push(primary.append());
-      for (const node of this.nodes)
-        if (node.server?.isPrimary === false)
-          node.server.recover(node.reach(node.server.upstream), primary);
-      const told = primary?.acknowledge(this.standbysOf(primary)) ?? [];
-      this.acknowledged.push(...told);
       this.outageMs = Math.max(this.outageMs, this.time.nowMs - this.#acknowledgedMs);
-      if (told.length > 0) this.#acknowledgedMs = this.time.nowMs;
+      if (this.tick()) this.#acknowledgedMs = this.time.nowMs;
     }
-  }
-
-  #check(primary: Postgres): void {
-    this.#checked = primary;
-    const log = new Set(primary.data.log);
-    if (!this.acknowledged.every((id) => log.has(id))) this.violate("a commit is lost");
   }
 
   async until(what: string, isSo: () => boolean, limitMs = 300_000): Promise<void> {
