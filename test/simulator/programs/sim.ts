@@ -11,6 +11,7 @@
  * a seed with other faults: `--seed N --script FILE`;
  * or one told in a folder: `npm run sim -- --scenario NAME | all [--rewrite]`. See test/simulator/README.md.
  * The exit code is 0 when all went well, 3 when a check failed; any other is this program's own failure.
+ * With `--hours`, `--fresh` or `--rate`, a few runs may fail a lesser check. `--fresh` and `--rate` record a failure of the first class.
  */
 
 import { readFileSync } from "node:fs";
@@ -24,6 +25,8 @@ import {
   shrink,
   simulate,
 } from "../world/mod.ts";
+import { recordFailure } from "../world/open-failures.ts";
+import { Tally } from "../world/outcome.ts";
 import { playScenario, rewriteScenario, scenarioNames } from "./scenarios.ts";
 
 /** Exit code for a cluster, or a scenario, that went wrong. */
@@ -50,6 +53,7 @@ const { values } = parseArgs({
     init: { type: "boolean", default: false },
     independent: { type: "boolean", default: false },
     "all-modes": { type: "boolean", default: false },
+    rate: { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
     log: { type: "boolean", default: false },
     first: { type: "boolean", default: false },
@@ -111,6 +115,15 @@ function optionsOf(seed: number): RunOptions {
   };
 }
 
+/** This program's command line, for that seed alone. */
+function commandOf(seed: number): string {
+  const words = process.argv
+    .slice(2)
+    .join(" ")
+    .replace(/--(fresh|from|seeds?|hours)[ =]\S+ ?|--rate ?/g, "");
+  return `npm run sim -- --seed ${seed} ${words}`.trim();
+}
+
 function commit(): string {
   const run = Bun.spawnSync(["git", "describe", "--always", "--dirty", "--abbrev=40"]);
   return run.exitCode === 0 ? run.stdout.toString().trim() : "unknown (no git)";
@@ -151,41 +164,33 @@ const limit = open ? Number.POSITIVE_INFINITY : Number(values.seeds ?? 1);
 const hourLimit = Number(values.hours ?? Number.POSITIVE_INFINITY);
 const begun = performance.now();
 const secondsPassed = (): number => (performance.now() - begun) / 1000;
-let hours = 0;
+const tally = new Tally();
 let events = 0;
 let faults = 0;
 let worstMs = 0;
 const failed: number[] = [];
-let seeds = 0;
 let toldAtS = 0;
-const excuses = new Map<string, number>();
 /** The simulated hours of clusters with three nodes or more. */
 let largerHours = 0;
 
 function summary(): string {
   const seconds = secondsPassed();
+  const { runs, hours } = tally;
   const which = failed.length > 0 ? ` (${failed.join(" ")})` : "";
   return (
-    `${seeds} seeds from ${first}: ${failed.length} failed${which}; ` +
+    `${runs} seeds from ${first}: ${tally.failures}${which}; ` +
     `${hours.toFixed(2)} simulated hours (${largerHours.toFixed(2)} with three nodes or more), ${((hours * 60) / seconds).toFixed(1)} per real minute; ` +
     `${faults} faults; ${events} events, ${Math.round(events / seconds)} per second; ` +
     `longest way to rest ${(worstMs / 1000).toFixed(0)} s`
   );
 }
 
-while (seeds < limit && hours < hourLimit) {
+while (tally.runs < limit && tally.hours < hourLimit) {
   if (fresh !== null && secondsPassed() >= fresh) break;
-  const options = optionsOf(first + seeds);
+  const options = optionsOf(first + tally.runs);
   const result = simulate({ ...options, stopAtFirst: values.first });
-  seeds += 1;
-  hours += result.simulatedMs / 3_600_000;
+  tally.add(result);
   if (result.nodes > 2) largerHours += result.simulatedMs / 3_600_000;
-  const limits = result.knownLimits.map((text): [string, number] => [
-    `known limit ${text.split(",")[0]}`,
-    1,
-  ]);
-  for (const [reason, count] of [...result.excuses, ...limits])
-    excuses.set(reason, (excuses.get(reason) ?? 0) + count);
   events += result.events;
   faults += result.faults;
   worstMs = Math.max(worstMs, result.settledMs);
@@ -194,6 +199,8 @@ while (seeds < limit && hours < hourLimit) {
   if (result.violations.length > 0) {
     failed.push(options.seed);
     console.log(`seed ${options.seed} (${result.nodes} nodes): ${result.violations.join("\n  ")}`);
+    if (result.grave.length > 0 && (fresh !== null || values.rate))
+      recordFailure(commandOf(options.seed));
     if (values.first) break;
     // Of many seeds only the first failure tells its whole story.
     if (failed.length === 1) tellFailure(options, result);
@@ -203,8 +210,6 @@ while (seeds < limit && hours < hourLimit) {
   toldAtS = secondsPassed();
   console.log(`so far ${summary()}`);
 }
-if (excuses.size > 0) console.log("What the checkers have excused:");
-for (const reason of [...excuses.keys()].sort())
-  console.log(`${String(excuses.get(reason)).padStart(8)}  ${reason}`);
+tally.printExcuses();
 console.log(summary());
-process.exit(failed.length === 0 ? 0 : FOUND);
+process.exit((open || values.rate ? tally.isPermitted : failed.length === 0) ? 0 : FOUND);

@@ -57,11 +57,20 @@ export function watchAddress(
     for (const [other, sinceMs] of answering) {
       if (other === node) continue;
       if (world.undead.has(other) || world.undead.has(node) || world.deceived.has(resource))
-        cluster.excuse("a second copy: a living node was said to be off");
+        cluster.excuseGrave(
+          "an injected lie",
+          "a second copy, since a living node was said to be off",
+        );
       else if (queue.nowMs - sinceMs < UNHEARD_MS)
-        cluster.excuse("a second address: its node came back after the last question");
+        cluster.excuseGrave(
+          "L139",
+          "a second address, whose node came back after the last question",
+        );
       else if (!world.clients.isConnected(node))
-        cluster.excuse("a second address: the new node has lost the clients' network unnoticed");
+        cluster.excuseGrave(
+          "L139",
+          "a second address, whose node has just lost the clients' network",
+        );
       else fail(`${resource} starts on ${node}, while ${other} answers for it`);
     }
   });

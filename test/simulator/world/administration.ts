@@ -91,10 +91,12 @@ const fence = fromPeer(({ cluster }, target, peer, words) => {
     cluster.note(peer.name, "admin", `fence ${name}: ${ok ? "done" : "failed"}`);
     // Since its last boot, SBD has not let the cluster start there.
     const keptOut = target.sbd?.status?.phase === "starting";
-    const down =
-      keptOut || !target.powered || target.offMs >= sinceMs || cluster.world.undead.has(name);
+    const isLie = (): boolean =>
+      cluster.world.undead.has(name) &&
+      cluster.excuseGrave("an injected lie", "a fencing was reported, and has not happened");
+    const down = keptOut || !target.powered || target.offMs >= sinceMs;
     // With leases, a node that runs nothing may live on; watchFencings judges that.
-    if (!ok || down || cluster.isOfInit) return;
+    if (!ok || down || cluster.isOfInit || isLie()) return;
     const isLate =
       target.cleanStartMs > sinceMs &&
       cluster.sbd?.lacksDisks(name) &&

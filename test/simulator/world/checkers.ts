@@ -47,7 +47,7 @@ interface Seen {
  * only who must be is fenced; operations end by themselves.
  */
 export class Checkers {
-  readonly violations: string[] = [];
+  readonly #found: { text: string; isGrave: boolean }[] = [];
   #cluster: SimulatedCluster;
   /** Where a resource was started and nobody has shown since that it is gone: `NODE/RESOURCE`. */
   #held = new Set<string>();
@@ -65,19 +65,19 @@ export class Checkers {
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
-    const fail = (text: string): void => this.fail(text);
-    this.#failCounts = new FailCounts(cluster, fail);
-    this.#history = new HistoryWatch(cluster, fail);
-    this.#truth = new HistoryTruth(cluster, fail);
-    this.#limits = new Limits(cluster, fail);
+    const { fail, lesser } = this;
+    this.#failCounts = new FailCounts(cluster, lesser);
+    this.#history = new HistoryWatch(cluster, lesser);
+    this.#truth = new HistoryTruth(cluster, lesser);
+    this.#limits = new Limits(cluster, lesser);
     this.#quorum = new QuorumWatch(cluster, fail);
     this.#fencing = new FencingWatch(cluster, fail);
-    this.#operations = new OperationWatch(cluster, fail);
-    new OverlapWatch(cluster, fail).watch();
-    new PeerViews(cluster, fail).watch();
-    new ProgressWatch(cluster, fail).watch();
-    watchLosses(cluster, fail);
-    watchParameters(cluster, fail);
+    this.#operations = new OperationWatch(cluster, lesser);
+    new OverlapWatch(cluster, lesser).watch();
+    new PeerViews(cluster, lesser).watch();
+    new ProgressWatch(cluster, lesser).watch();
+    watchLosses(cluster, lesser);
+    watchParameters(cluster, lesser);
     if (cluster.isOfInit) {
       new ResetWatch(cluster, fail).watch();
       watchFencings(cluster, fail);
@@ -104,13 +104,25 @@ export class Checkers {
 
   /** Everything that was found, with the simulated second before it. */
   get all(): string[] {
-    return [...this.violations, ...this.#cluster.world.violations];
+    return [...this.#found.map(({ text }) => text), ...this.#cluster.world.violations];
   }
 
-  fail(text: string): void {
-    if (this.violations.length >= VIOLATION_LIMIT) return;
+  /** What was found of the first class. */
+  get grave(): string[] {
+    const own = this.#found.flatMap(({ text, isGrave }) => (isGrave ? text : []));
+    return [...own, ...this.#cluster.world.violations];
+  }
+
+  /** A failure of the first class: a second copy, a lost change, or the fencing of a healthy node, or what leads to these. */
+  readonly fail = (text: string): void => this.#report(text, true);
+
+  /** Any other failure. */
+  readonly lesser = (text: string): void => this.#report(text, false);
+
+  #report(text: string, isGrave: boolean): void {
+    if (this.#found.filter((each) => each.isGrave === isGrave).length >= VIOLATION_LIMIT) return;
     this.#cluster.note("-", "WRONG", text);
-    this.violations.push(`${(this.#cluster.elapsedMs / 1000).toFixed(3)} ${text}`);
+    this.#found.push({ text: `${(this.#cluster.elapsedMs / 1000).toFixed(3)} ${text}`, isGrave });
   }
 
   /** What is too dear for every event, the CIBs of members that are at the same point among it. */
@@ -153,12 +165,20 @@ export class Checkers {
     const configuration = node!.cib.first("configuration");
     // Nobody can probe, or know of, what has neither a configuration nor a history.
     for (const resource of queue.nowMs - forgotMs < FORGETTING_MS ? world.activeOn(name) : []) {
-      if (configuration?.byId(resource) === null) world.deceived.add(resource);
+      if (configuration?.byId(resource) !== null) continue;
+      world.deceived.add(resource);
+      this.#cluster.excuseGrave("L9", "a running resource was deleted with its history");
     }
     const hands = configuration?.descendants("nvpair") ?? [];
     const off = (option: string, value: string): boolean =>
       hands.some((pair) => pair.get("name") === option && pair.get("value") === value);
-    const running = world.activeOn(name).filter((resource) => !world.deceived.has(resource));
+    const isLie = (resource: string): boolean =>
+      world.deceived.has(resource) &&
+      this.#cluster.excuseGrave(
+        "an injected lie",
+        "an engine has left a service that it takes for stopped",
+      );
+    const running = world.activeOn(name).filter((resource) => !isLie(resource));
     if (running.length === 0) return;
     const inMaintenance =
       off("maintenance-mode", "true") || off("maintenance", "true") || off("maintenance", "on");
@@ -206,10 +226,19 @@ export class Checkers {
   #excused(resource: string, holder: string, starter: string): boolean {
     const { deceived, undead } = this.#cluster.world;
     if (deceived.has(resource))
-      return this.#cluster.excuse("a second copy: its stop was a lie, or it was abandoned");
+      return this.#cluster.excuseGrave(
+        "an injected lie",
+        "a second copy after a stop that lied, or beside an abandoned one",
+      );
     const isMisled =
       undead.has(holder) || (undead.has(starter) && this.#sideOf(starter) !== this.#sideOf(holder));
-    return isMisled && this.#cluster.excuse("a second copy: a living node was said to be off");
+    return (
+      isMisled &&
+      this.#cluster.excuseGrave(
+        "an injected lie",
+        "a second copy, since a living node was said to be off",
+      )
+    );
   }
 
   #sideOf(name: string): number {
@@ -303,7 +332,7 @@ export class Checkers {
       const paused = this.#cluster.machines.some((machine) => machine.engine?.paused);
       if (paused) this.#twoDcsSinceMs.set(pair, now);
       else if (now - since > TWO_DCS_MS + this.#voteWaitMs) {
-        this.fail(`${pair} are both DC`);
+        this.lesser(`${pair} are both DC`);
         this.#twoDcsSinceMs.set(pair, Number.POSITIVE_INFINITY);
       }
     }
@@ -340,8 +369,8 @@ export function unnoticed(cluster: SimulatedCluster): string[] {
     .map((resource) => `${resource} runs nowhere, and nobody has noticed`);
 }
 
-/** What must hold of a cluster that has come to rest, and does not. */
-export function atRest(cluster: SimulatedCluster, admin: Administrator): string[] {
+/** The failures of the first class that show when a cluster has come to rest. */
+export function lostAtRest(cluster: SimulatedCluster, admin: Administrator): string[] {
   const bad: string[] = [];
   const [first, ...others] = cluster.machines.map((machine) => machine.node!.cib);
   if (others.some((cib) => !sameText(first!, cib))) bad.push("at rest, but the CIBs differ");
@@ -351,12 +380,19 @@ export function atRest(cluster: SimulatedCluster, admin: Administrator): string[
   }
   for (const resource of SINGLE) {
     const nodes = cluster.world.where(resource);
-    if (nodes.length !== 1) {
-      bad.push(`at rest, but ${resource} runs on ${nodes.join(" and ") || "none"}`);
-    }
+    if (nodes.length > 1) bad.push(`at rest, but ${resource} runs on ${nodes.join(" and ")}`);
   }
+  return bad;
+}
+
+/** What a cluster that has come to rest has left undone. */
+export function unfinishedAtRest(cluster: SimulatedCluster): string[] {
+  const first = cluster.machines[0]!.node!.cib;
+  const bad = SINGLE.filter((resource) => cluster.world.where(resource).length === 0).map(
+    (resource) => `at rest, but ${resource} runs on none`,
+  );
   for (const machine of cluster.machines) {
-    const entry = first!
+    const entry = first
       .first("configuration")
       ?.first("nodes")
       ?.child("node", String(machine.nodeId));
@@ -367,7 +403,7 @@ export function atRest(cluster: SimulatedCluster, admin: Administrator): string[
     if (requests > 0) bad.push(`at rest, but ${requests} requests wait on ${machine.name}`);
   }
   const { graph } = schedule(
-    first!,
+    first,
     localTime(cluster.lastDecision.clockMs, timeZone(cluster.zone)),
   );
   if (graph.children.length > 0) bad.push("at rest, but the scheduler wants more");

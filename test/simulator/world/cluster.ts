@@ -67,7 +67,7 @@ export class SimulatedCluster {
   readonly random: SeededRandom;
   readonly devices = new Devices(this);
   readonly powerStatus: PowerStatus | null;
-  readonly world = new World();
+  readonly world = new World((what) => this.excuseGrave("an injected lie", what));
   readonly ring: Ring;
   readonly quorumDevices: QuorumDevices | null = null;
   readonly machines: Machine[];
@@ -224,6 +224,18 @@ export class SimulatedCluster {
     for (const tell of this.onNote) tell(who, text);
   }
 
+  /** From now on, the log has the agents' operations and the devices' fencings. */
+  noteDeeds(): void {
+    this.world.listeners.push(({ node, resource, action, rc }) => {
+      const well = action === "monitor" && (rc === 0 || rc === 8);
+      if (rc === null || action === "meta-data" || well) return;
+      this.note(node, "agent", `${action} ${resource} rc=${rc}`);
+    });
+    this.onFenced.push((target, by, action) =>
+      this.note(by, "device", `fenced ${target} (${action})`),
+    );
+  }
+
   powerOn(): void {
     for (const machine of this.machines) machine.powerOn();
   }
@@ -274,7 +286,15 @@ export class SimulatedCluster {
     this.note("-", "WRONG", text);
   }
 
-  /** A checker lets something pass that it would otherwise report. */
+  /** A check of the first class lets something pass. Nothing but these causes can excuse that. */
+  excuseGrave(
+    cause: "an injected lie" | "a node that is not healthy" | `L${number}`,
+    what: string,
+  ): true {
+    return this.excuse(`first class, ${cause}: ${what}`);
+  }
+
+  /** A lesser check lets something pass that it would otherwise report. */
   excuse(reason: string): true {
     this.excuses.set(reason, (this.excuses.get(reason) ?? 0) + 1);
     return true;

@@ -105,7 +105,7 @@ export interface Configuration {
   options: Record<string, string>;
 }
 
-function fenceDevices(nodes: string[], fenceAgent: string): string {
+export function fenceDevices(nodes: string[], fenceAgent: string): string {
   const device =
     `<primitive id="fence" class="stonith" type="${fenceAgent}"><instance_attributes id="fence-ia">` +
     `${nvpair("fence", "pcmk_host_list", nodes.join(" "))}</instance_attributes></primitive>`;

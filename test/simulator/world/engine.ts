@@ -1,3 +1,4 @@
+import type { RunOutcome } from "../../../internal/engine/executor/mod.ts";
 import {
   type LocalAnswer,
   type LocalCommand,
@@ -155,7 +156,8 @@ export class Engine {
     if (event.type === "stop") this.stopping = true;
     if (event.type === "ring" && event.event.type === "quorum") {
       this.quorum = event.event.quorum;
-      if (!this.quorum.quorate) this.quorumLosses += 1;
+      if (this.quorum.quorate) this.#machine.quorums += 1;
+      else this.quorumLosses += 1;
     }
     for (const effect of this.#effects(event)) {
       if (this.#alive) this.#do(effect);
@@ -343,25 +345,36 @@ export class Engine {
 
   #run(effect: Extract<NodeEffect, { type: "run" }>): void {
     const { queue, world } = this.#context;
-    const { name } = this.#machine;
-    const takes = Math.min(world.begin(name, effect, queue.nowMs), effect.timeoutMs);
-    const { agents } = this.#machine;
-    const cancel = queue.after(takes, () => {
-      agents.delete(cancel);
-      this.#kills.delete(effect.run);
-      // The agent is a process of the machine: it ends its work although its engine died.
-      this.#machine.whenRunning(() => {
-        const outcome = world.finish(name, effect, queue.nowMs);
-        this.step({ type: "run-done", run: effect.run, outcome });
-      });
-    });
-    agents.add(cancel);
-    this.#kills.set(effect.run, () => {
+    const { name, agents } = this.#machine;
+    const { action, env, run, timeoutMs } = effect;
+    const takes = Math.min(world.begin(name, effect, queue.nowMs), timeoutMs);
+    const real =
+      action === "meta-data" ? undefined : world.realAgents.get(env["OCF_RESOURCE_INSTANCE"] ?? "");
+    const cancel = (): void => {
+      if (!agents.delete(cancel)) return;
+      this.#kills.delete(run);
+      for (const each of ends) each();
+    };
+    const end = (outcomeOf: () => RunOutcome): void => {
+      if (!agents.has(cancel)) return;
       cancel();
-      agents.delete(cancel);
-      this.#kills.delete(effect.run);
+      // The agent is a process of the machine: it ends its work although its engine died.
+      this.#machine.whenRunning(() => this.step({ type: "run-done", run, outcome: outcomeOf() }));
+    };
+    const finish = (code?: number): void =>
+      end(() => world.finish(name, effect, queue.nowMs, code));
+    const ends =
+      real === undefined
+        ? [queue.after(takes, finish)]
+        : [
+            real(name, effect, (code) => queue.after(takes, () => finish(code))),
+            queue.after(timeoutMs, () => end(() => world.timeOut(name, effect, queue.nowMs))),
+          ];
+    agents.add(cancel);
+    this.#kills.set(run, () => {
+      cancel();
       const outcome = world.interrupt(name, effect, queue.nowMs);
-      queue.after(1, () => this.step({ type: "run-done", run: effect.run, outcome }));
+      queue.after(1, () => this.step({ type: "run-done", run, outcome }));
     });
   }
 }

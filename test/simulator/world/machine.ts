@@ -112,6 +112,8 @@ export class Machine {
   lives = 0;
   /** How often its engine ended by itself. */
   departures = 0;
+  /** How often its engines have been told that they have quorum. */
+  quorums = 0;
   /** Grows for as long as it has been without quorum for so long that it may count as fenced. */
   outlivedResets = 0;
   /** How far its wall clock is ahead, in milliseconds. */

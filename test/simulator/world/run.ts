@@ -1,6 +1,6 @@
 import { Administrator, propertiesXml } from "./administrator.ts";
 import { drawWriters } from "./agents/attribute-writers.ts";
-import { atRest, Checkers, unnoticed, whole } from "./checkers.ts";
+import { Checkers, lostAtRest, unfinishedAtRest, unnoticed, whole } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import {
   APP,
@@ -15,6 +15,7 @@ import {
 } from "./configuration.ts";
 import { drawFaults, drawPace, PACES } from "./faults.ts";
 import { nightlyJob } from "./hour-rule.ts";
+import { type Outcome, outcomeOf } from "./outcome.ts";
 import { Play } from "./play.ts";
 import { SeededRandom } from "./random.ts";
 import type { Script } from "./script.ts";
@@ -67,16 +68,10 @@ export interface RunOptions {
   stopAtFirst?: boolean;
 }
 
-export interface RunResult {
+export interface RunResult extends Outcome {
   seed: number;
   nodes: number;
   faults: number;
-  violations: string[];
-  knownLimits: string[];
-  excuses: ReadonlyMap<string, number>;
-  log: string[];
-  simulatedMs: number;
-  events: number;
   /** Time from the last fault to rest, in simulated milliseconds. */
   settledMs: number;
 }
@@ -183,24 +178,12 @@ class Run {
     this.#script = options.script ?? own;
     for (const clone of CLONES) this.#cluster.world.clones.add(clone);
     if (init) this.#cluster.world.earlyAddresses.add(FRONT);
-    this.#tellDeeds();
+    this.#cluster.noteDeeds();
     this.#checkers = new Checkers(this.#cluster);
-    this.#unrest = new Unrest(this.#cluster, (text) => this.#checkers.fail(text));
+    this.#unrest = new Unrest(this.#cluster, this.#checkers.lesser);
     // Storms keep the seeds with which they find their planted bugs.
-    if (storm === undefined) drawWriters(this.#cluster, seed, (text) => this.#checkers.fail(text));
+    if (storm === undefined) drawWriters(this.#cluster, seed, this.#checkers.lesser);
     options.sabotage?.(this.#cluster);
-  }
-
-  #tellDeeds(): void {
-    const cluster = this.#cluster;
-    cluster.world.listeners.push(({ node, resource, action, rc }) => {
-      const well = action === "monitor" && (rc === 0 || rc === 8);
-      if (rc === null || action === "meta-data" || well) return;
-      cluster.note(node, "agent", `${action} ${resource} rc=${rc}`);
-    });
-    cluster.onFenced.push((target, by, action) =>
-      cluster.note(by, "device", `fenced ${target} (${action})`),
-    );
   }
 
   /** Time from the last fault to rest; -1 when there is none. */
@@ -220,11 +203,13 @@ class Run {
     this.#calm();
     const settledMs = this.#settle();
     if (this.#over()) return -1;
-    if (settledMs < 0)
-      this.#checkers.fail(`not at rest ${SETTLE_LIMIT_MS} ms after the last fault`);
-    else
-      for (const bad of [...atRest(cluster, this.#admin), ...nightlyJob(cluster)])
-        this.#checkers.fail(bad);
+    if (settledMs < 0) {
+      this.#checkers.lesser(`not at rest ${SETTLE_LIMIT_MS} ms after the last fault`);
+      return settledMs;
+    }
+    for (const bad of lostAtRest(cluster, this.#admin)) this.#checkers.fail(bad);
+    for (const bad of [...unfinishedAtRest(cluster), ...nightlyJob(cluster)])
+      this.#checkers.lesser(bad);
     return settledMs;
   }
 
@@ -244,12 +229,7 @@ class Run {
       nodes: cluster.machines.length,
       script: { ...this.#script, endMs: cluster.elapsedMs },
       faults: this.#script.steps.length,
-      violations: this.#checkers.all,
-      knownLimits: this.#cluster.knownLimits,
-      excuses: cluster.excuses,
-      log: cluster.log,
-      simulatedMs: cluster.elapsedMs,
-      events: cluster.queue.events,
+      ...outcomeOf(cluster, this.#checkers),
       settledMs,
     };
   }
@@ -281,7 +261,7 @@ class Run {
       const idleMs = play.unmended > 0 ? 0 : cluster.elapsedMs - play.lastMs;
       this.#unrest.check(idleMs);
       if (idleMs < SETTLE_LIMIT_MS || !whole(cluster)) continue;
-      for (const bad of nightlyJob(cluster)) this.#checkers.fail(bad);
+      for (const bad of nightlyJob(cluster)) this.#checkers.lesser(bad);
     }
   }
 
@@ -313,7 +293,7 @@ class Run {
       if (settledMs >= 0) return settledMs;
       settledMs = cluster.elapsedMs - from - restedMs;
       this.#checkers.lookClosely();
-      for (const bad of unnoticed(cluster)) this.#checkers.fail(bad);
+      for (const bad of unnoticed(cluster)) this.#checkers.lesser(bad);
       restedMs = 0;
       this.#admin.repeatRegrets();
       for (const resource of [

@@ -44,6 +44,9 @@ const AGENT_MS = 50;
 
 export type AgentRun = Pick<Extract<NodeEffect, { type: "run" }>, "action" | "env" | "timeoutMs">;
 
+/** Begins an operation of an agent that really runs, and calls back with its exit code. What it returns kills the agent. */
+export type RealAgent = (node: string, run: AgentRun, done: (code: number) => void) => () => void;
+
 /** The one parameter that agents declare where they can reload. */
 export const RELOADABLE = "note";
 const RELOADING =
@@ -98,7 +101,17 @@ export class World {
   agentsReload = false;
   /** Told of every operation. */
   readonly listeners: ((deed: Deed) => void)[] = [];
+  /** Told when a machine loses power. */
+  readonly onPowerOff: ((node: string) => void)[] = [];
+  /** By resource. All other agents are made up. */
+  readonly realAgents = new Map<string, RealAgent>();
   readonly clients: ClientView = new ClientView(this);
+  readonly #excuse: (what: string) => void;
+
+  /** `excuse` is told of each second copy that a lie has caused. */
+  constructor(excuse: (what: string) => void = () => {}) {
+    this.#excuse = excuse;
+  }
 
   /** `key`: `NODE/RESOURCE/ACTION`; `*` for any node, `w*` for `w1`, `w2` and so on. Null makes it honest again. */
   script(key: string, script: AgentScript | null): void {
@@ -155,6 +168,7 @@ export class World {
 
   /** Everything on a machine is gone. */
   powerOff(node: string): void {
+    for (const tell of this.onPowerOff) tell(node);
     this.undead.delete(node);
     this.condemned.delete(node);
     for (const unit of this.leftoversOn(node)) this.#leftovers.delete(`${node}/${unit}`);
@@ -175,9 +189,11 @@ export class World {
     return this.#scriptOf(node, run).takesMs ?? AGENT_MS;
   }
 
-  /** The operation takes effect, as seen by whoever asked for it. */
-  finish(node: string, run: AgentRun, nowMs: number): RunOutcome {
-    const script = this.#scriptOf(node, run);
+  /** The operation takes effect, as seen by whoever asked for it. `realCode` is the exit code of a real agent. */
+  finish(node: string, run: AgentRun, nowMs: number, realCode?: number): RunOutcome {
+    const isDone = realCode === RUNNING && run.action !== "monitor";
+    const script =
+      realCode === undefined ? this.#scriptOf(node, run) : isDone ? {} : { rc: realCode };
     const takes = script.takesMs ?? AGENT_MS;
     const text = { ...(script.babbles ? BABBLE : SILENT), runMs: Math.min(takes, run.timeoutMs) };
     if (script.errno !== undefined) {
@@ -281,21 +297,20 @@ export class World {
   }
 
   #checkPromoted(resource: string, nowMs: number): void {
-    const suffix = `/${resource}`;
-    const promoted = [...this.#active]
-      .filter(([key, role]) => role === "promoted" && key.endsWith(suffix))
-      .map(([key]) => key.slice(0, -suffix.length))
-      .filter((node) => !this.undead.has(node));
-    if (promoted.length < 2) return;
-    this.violations.push(`${nowMs}: ${resource} is promoted on ${promoted.join(" and ")}`);
+    const promoted = this.where(resource).filter((node) => this.isPromoted(node, resource));
+    this.#once(promoted, "promoted", resource, nowMs);
   }
 
   #check(resource: string, nowMs: number): void {
-    if (this.deceived.has(resource) || this.earlyAddresses.has(resource)) return;
-    if (this.clones.has(withoutInstance(resource))) return;
-    const nodes = this.where(resource).filter((node) => !this.undead.has(node));
-    if (nodes.length > 1) {
-      this.violations.push(`${nowMs}: ${resource} is active on ${nodes.join(" and ")}`);
-    }
+    if (this.earlyAddresses.has(resource) || this.clones.has(withoutInstance(resource))) return;
+    this.#once(this.where(resource), "active", resource, nowMs);
+  }
+
+  #once(nodes: string[], role: "active" | "promoted", resource: string, nowMs: number): void {
+    if (nodes.length < 2) return;
+    const known = nodes.filter((node) => !this.undead.has(node));
+    if (known.length < 2 || (role === "active" && this.deceived.has(resource)))
+      this.#excuse(`a service is ${role} twice`);
+    else this.violations.push(`${nowMs}: ${resource} is ${role} on ${known.join(" and ")}`);
   }
 }

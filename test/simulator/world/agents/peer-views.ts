@@ -23,7 +23,10 @@ interface Instance {
   isKnownGone: boolean;
   /** Its node has booted and joined since its last start, so no history shows it any more. */
   hasLeftHistory: boolean;
-  /** Since it was last started, an operation has outlasted the DC that ordered it, and with it that DC's notifications. */
+  /**
+   * An operation has outlasted the DC that ordered it, and with it that DC's notifications. That ends with its next start,
+   * or once all views of it have been corrected.
+   */
   hasOutlastedDc: boolean;
   /** The same facts, as they were just before its last start. */
   beforeStart: Moments;
@@ -206,11 +209,14 @@ export class PeerViews {
     if (!isAtRest || cluster.ring.forming || !cluster.settled()) this.#busyMs = nowMs;
     if (nowMs - this.#busyMs < REST_MS) return;
     this.#busyMs = nowMs;
-    for (const [resource, all] of this.#instances)
-      for (const node of cluster.world.where(resource)) {
-        const view = all.get(node)?.view;
-        if (view && cluster.machine(node).engine !== null) this.#compare(resource, node, view);
-      }
+    for (const [resource, all] of this.#instances) {
+      const viewers = cluster.world.where(resource).filter((node) => all.get(node)?.view);
+      const present = viewers.filter((node) => cluster.machine(node).engine !== null);
+      for (const node of present) this.#compare(resource, node, all.get(node)!.view!);
+      if (present.length < viewers.length) continue;
+      for (const [peer, instance] of all)
+        if (!cluster.world.diedOn(peer).includes(resource)) instance.hasOutlastedDc = false;
+    }
   }
 
   #noteLeader({ name, node, engine }: Machine): void {

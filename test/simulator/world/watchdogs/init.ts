@@ -12,12 +12,17 @@ export const WATCHDOG_KINDS = ["proven", "unproven", "slow"] as const;
 export type Watchdogs = (typeof WATCHDOG_KINDS)[number];
 
 /** The `NAME=VALUE` words of those steps of `muster init` that begin with `verb`. */
-function settingsOf(verb: string, nodes = 3, measuredMs = 0): Record<string, string> {
+function settingsOf(
+  verb: string,
+  nodes = 3,
+  measuredMs = 0,
+  fencing: Wishes["fencing"] = { kind: "watchdog" },
+): Record<string, string> {
   const wishes: Wishes = {
     name: "simulated",
     nodes: Array.from({ length: nodes }, (_, at) => ({ name: `node${at + 1}`, addresses: [] })),
     arbitrator: { name: "arbitrator", addresses: [] },
-    fencing: { kind: "watchdog" },
+    fencing,
     watchdog: null,
   };
   const words = [...setupOf(wishes, new Map(), "blank"), ...startOf(wishes, "blank", measuredMs)]
@@ -33,12 +38,14 @@ export const INIT_WATCHDOG_MS =
 
 export const INIT_RESOURCE_DEFAULTS = settingsOf("resource defaults");
 
-export function initProperties(watchdogs: Watchdogs): Record<string, string> {
+/** Null stands for fence devices. */
+export function initProperties(watchdogs: Watchdogs | null): Record<string, string> {
+  if (watchdogs === null) return settingsOf("property set", 2, 0, { kind: "devices", devices: [] });
   return settingsOf("property set", 3, watchdogs === "slow" ? 2 * INIT_WATCHDOG_MS : 0);
 }
 
 /** The text of a scenario's CIB, with the properties and defaults of `muster init` after its own. */
-export function withInitSettings(cib: Element, watchdogs: Watchdogs): string {
+export function withInitSettings(cib: Element, watchdogs: Watchdogs | null): string {
   const copy = cib.clone();
   for (const [section, kind, values] of [
     ["crm_config", "cluster_property_set", initProperties(watchdogs)],

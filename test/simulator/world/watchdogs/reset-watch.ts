@@ -24,8 +24,13 @@ const HONEST = [0, 7, 8];
 export function watchFencings(cluster: SimulatedCluster, fail: (text: string) => void): void {
   const { world } = cluster;
   const starts = new Map<string, Deed>();
+  /** The stops that were made without quorum, with the node's count of quorums by then. Only its own probe may end its doubt. */
+  const unbelieved = new Map<string, number>();
   world.listeners.push((deed) => {
     const key = `${deed.node}/${deed.resource}`;
+    const machine = cluster.machines.find(({ name }) => name === deed.node);
+    if (deed.action === "stop" && deed.rc === null && machine?.engine?.quorum?.quorate === false)
+      unbelieved.set(key, machine.quorums);
     if (deed.action === "start" && deed.rc === null) starts.set(key, deed);
     else if (deed.action !== "meta-data") starts.delete(key);
   });
@@ -51,14 +56,31 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
   cluster.onEvent.push((event) => {
     if (event.kind !== "fencing-ended" || !event.succeeded) return;
     const machine = cluster.machines.find(({ name }) => name === event.node);
-    if (machine === undefined || world.undead.has(machine.name)) return;
-    const { name, agents, engine, offMs } = machine;
+    if (machine === undefined) return;
+    const { name, agents, engine, offMs, quorums } = machine;
+    const lie = (what: string): true =>
+      cluster.excuseGrave("an injected lie", `a fenced node ${what}`);
+    if (world.undead.has(name)) return void lie("lives, but was said to be off");
     const starting = [...starts.values()]
       .filter(({ node, atMs }) => node === name && atMs > offMs && agents.size > 0)
       .map(({ resource }) => resource);
+    const isBelieved = (id: string): boolean => unbelieved.get(`${name}/${id}`) !== quorums;
     const running = [
-      ...[...world.activeOn(name), ...starting].filter((id) => !world.deceived.has(id)),
-      ...(engine === null ? [] : world.leftoversOn(name).map((unit) => `a process of ${unit}`)),
+      ...[...world.activeOn(name), ...starting].filter(
+        (id) =>
+          !(
+            world.deceived.has(id) &&
+            isBelieved(id) &&
+            lie("runs what a stop with quorum has left")
+          ),
+      ),
+      ...world
+        .leftoversOn(name)
+        .filter(
+          (id) =>
+            !(engine === null && isBelieved(id) && lie("runs what a stop with quorum has left")),
+        )
+        .map((unit) => `a process of ${unit}`),
     ];
     const text = `${name} counts as fenced, and runs ${running.join(", ")}`;
     if (running.length > 0 && engine === null && forgotten.has(machine)) {
@@ -81,6 +103,7 @@ const OWN = {
   stalled: "its engine or its watcher stood still or died",
   ordered: "it was ordered to reset",
   leftover: "a stop has left a process",
+  lie: "a stop has left its service running",
   operation: "one of its own operations was slow or has failed",
   look: "the probe of a service that it has run, or has no history of, was slow or has failed",
 };
@@ -172,6 +195,7 @@ export class ResetWatch {
     if (isStalled || isSlow) this.#noteOnSide(machine, OTHERS.stalled);
     if (sbd!.report?.state === "fenced") this.#note(machine, OWN.ordered);
     if (world.leftoversOn(name).length > 0) this.#note(machine, OWN.leftover);
+    if (world.activeOn(name).some((id) => world.deceived.has(id))) this.#note(machine, OWN.lie);
     for (const [, deed] of this.#own(machine, this.#underWay))
       if (queue.nowMs - deed.atMs > QUICK_MS) this.#troubledBy(deed);
     if (this.#own(machine, this.#failed.entries()).length === 0) return;
@@ -221,7 +245,9 @@ export class ResetWatch {
   #reset(machine: Machine): void {
     this.#look();
     const excuse = this.#excuse(machine);
-    if (excuse !== undefined) return void this.#cluster.excuse(`a reset: ${excuse}`);
+    const cause = Object.values(OWN).includes(excuse ?? "") ? "a node that is not healthy" : "L111";
+    if (excuse !== undefined)
+      return void this.#cluster.excuseGrave(cause, `a reset, since ${excuse}`);
     this.#fail(
       `${machine.name} was reset, although it was healthy and nothing had warned of that: ${machine.sbd!.report?.doubt}`,
     );
@@ -240,6 +266,6 @@ export class ResetWatch {
         (this.#troubledMs.get(`${machine.name} ${each}`) ?? -Infinity) > lastFedMs - LOOK_MS,
     );
     const wasLate = this.#unawareMs.get(machine)! > lastFedMs + watchdogMs! - EMPTYING_MS;
-    return trouble ?? (wasLate && hadServices ? "L111, its ring did not form" : undefined);
+    return trouble ?? (wasLate && hadServices ? "its ring did not form" : undefined);
   }
 }

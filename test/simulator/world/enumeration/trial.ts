@@ -1,0 +1,116 @@
+/**
+ * Plays one sequence. Beside what the checkers watch all the time, three things have to hold:
+ * a stop of the engine ends; the services serve while no more than one machine is harmed; and in the end all is whole.
+ */
+import { type Outcome, outcomeOf } from "../outcome.ts";
+import { machines } from "../stage.ts";
+import { EVENTS } from "./events.ts";
+import { type Occurrence, partsOf, type Sequence } from "./sequences.ts";
+import { Site } from "./site.ts";
+
+/** Longer than a hung database takes to be noticed and killed, with a fencing after that. */
+const PATIENCE_MS = 300_000;
+/** A reset may still be due, or a standby not be vouched for yet, when the cluster first looks whole. */
+const CALM_MS = 12_000;
+const LOOK_MS = 1_000;
+
+/** `cib` is that of the sequence's cluster. */
+export function trySequence(sequence: Sequence, cib: string): Outcome {
+  const site = new Site(sequence, cib);
+  new Trial(site).play(sequence.events);
+  return outcomeOf(site.cluster, site.checkers);
+}
+
+class Trial {
+  readonly #site: Site;
+  readonly #ends = new Map<Occurrence, () => void>();
+  /** Whom the events have harmed since all was last whole. */
+  readonly #harmed = new Set<string>();
+  #primary: string | undefined;
+
+  constructor(site: Site) {
+    this.#site = site;
+  }
+
+  play(events: Occurrence[]): void {
+    const moments = events
+      .flatMap((event) => [
+        { at: event.from, act: () => this.#begin(event) },
+        ...(event.until === null ? [] : [{ at: event.until, act: () => this.#end(event) }]),
+      ])
+      .sort((a, b) => a.at - b.at);
+    this.#becomeWhole("at its start");
+    let last = 0;
+    for (const { at, act } of moments) {
+      this.#pass(1000 * (at - last));
+      last = at;
+      act();
+      this.#site.checkers.lookClosely();
+    }
+    this.#becomeWhole("after the last event");
+  }
+
+  #begin(event: Occurrence): void {
+    const { cluster } = this.#site;
+    const { name, node } = partsOf(event.what);
+    const { begin, harms = node } = EVENTS[name]!;
+    cluster.note("-", "fault", event.what);
+    const standbys = cluster.machines.flatMap((each) =>
+      each.name === this.#primary ? [] : each.name,
+    );
+    for (const party of harms === "standby" ? standbys : [harms]) this.#harmed.add(party);
+    const end = begin(this.#site, node);
+    if (event.until !== null) this.#ends.set(event, end);
+  }
+
+  /** The judging comes first, so that the end of a fault does not hide what the cluster has failed to do. */
+  #end(event: Occurrence): void {
+    const site = this.#site;
+    const { name, node } = partsOf(event.what);
+    if (EVENTS[name]!.stops) {
+      const isOver = (): boolean => machines(site, [node]).every(({ engine }) => !engine?.stopping);
+      if (!this.#await(isOver)) site.checkers.lesser(`${event.what} hangs`);
+    }
+    if (!this.#await(() => !this.#mustServe || site.down.length === 0))
+      site.checkers.lesser(
+        `${site.down.join(" and ")} stays down, although only ${[...this.#harmed]} is harmed`,
+      );
+    site.cluster.note("-", "mended", event.what);
+    this.#ends.get(event)!();
+    this.#ends.delete(event);
+  }
+
+  get #mustServe(): boolean {
+    return this.#harmed.size <= 1 && !this.#harmed.has("everybody") && !this.#harmed.has("all");
+  }
+
+  #pass(ms: number): void {
+    for (let left = ms; left > 0; left -= LOOK_MS) {
+      this.#site.cluster.run(Math.min(left, LOOK_MS));
+      const primary = this.#site.database.primary?.name ?? this.#primary;
+      // A former primary has to catch up before it can take over again.
+      if (this.#primary !== undefined && primary !== this.#primary) this.#harmed.add(this.#primary);
+      this.#primary = primary;
+    }
+  }
+
+  #await(isSo: () => boolean): boolean {
+    for (let passed = 0; passed < PATIENCE_MS && !isSo(); passed += LOOK_MS) this.#pass(LOOK_MS);
+    return isSo();
+  }
+
+  #becomeWhole(when: string): void {
+    const site = this.#site;
+    let sinceMs = Infinity;
+    const isCalm = (): boolean => {
+      // An engine that was told of its own fencing waits for an administrator.
+      for (const machine of site.cluster.machines) machine.startAgain();
+      sinceMs = site.isWhole ? Math.min(sinceMs, site.cluster.elapsedMs) : Infinity;
+      return site.cluster.elapsedMs - sinceMs >= CALM_MS;
+    };
+    if (!this.#await(isCalm))
+      site.checkers.lesser(
+        `the cluster is not whole ${when}; down: ${site.down.join(", ") || "nothing"}`,
+      );
+  }
+}
