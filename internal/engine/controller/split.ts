@@ -57,7 +57,7 @@ function goFirst(theirs: number[], ours: number[]): boolean {
   return Math.min(...theirs) < Math.min(...ours);
 }
 
-/** The node is in standby, or the DC has found that no service is allowed on it. */
+/** The node is in standby, or the DC has found that it could run no service, or could not take over a promoted role. */
 export function canRunNothing(cib: Element, uuid: string): boolean {
   return inStandby(cib, uuid) || isTrue(findNodeState(cib, uuid)?.get(BARRED));
 }

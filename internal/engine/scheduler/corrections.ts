@@ -31,7 +31,7 @@ export const CORRECTIONS = {
     "simulator/tests/operations/health",
   ],
   barredNodeYields: [
-    "In a pair, the graph names a node on which none of the running services is allowed. That node lets its peer win a split.",
+    "In a pair, the graph names a node on which none of the running services is allowed, or that could not take over a promoted role. That node lets its peer win a split.",
     "Such a node can win the split, and the services then run nowhere.",
     "simulator/tests/qdevice/pair",
   ],

@@ -29,6 +29,8 @@ export interface KnownAgent {
     | "mariadb"
     | "score"
     | "hana";
+  /** For an agent that also gives a promotion score to a replica that it would not promote after a crash: the node attribute, after the resource's id, that tells them apart. */
+  inSync?: { suffix: string; value: RegExp };
   /** Every replica counts as behind while one instance is missing. */
   needsAllPeers?: true;
   /** A former primary needs a new copy of the data, even after a planned switchover. */
@@ -108,6 +110,7 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
     ...POSTGRESQL,
     user: "postgres",
     showsSync: "postgresql",
+    inSync: { suffix: "-lag", value: /^in-sync/ },
     writes: { property: /-last-promotion$/ },
   },
   pgsql: {
