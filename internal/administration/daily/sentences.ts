@@ -62,6 +62,8 @@ export function sentenceOf(facts: Facts, service: ServiceState): string {
     const lacking = resting.length > 0 ? `, without ${resting.map(({ id }) => id).join(", ")}` : "";
     return [`${name} runs ${placeOf(service)}${lacking}.`, ...maintenance].join(" ");
   }
+  if (parts.some(({ commitsWait }) => commitsWait))
+    return `${name} runs ${placeOf(service)}, but takes NO WRITES until a standby replicates.`;
   const broken = parts.filter(({ serving }) => !serving);
   const failed = broken.find(({ failCounts }) => Object.keys(failCounts).length > 0);
   if (failed !== undefined)

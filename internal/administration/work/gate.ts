@@ -74,6 +74,7 @@ const OBJECTIONS: readonly [Objection, refuses: Kinds, warns?: Kinds, asks?: Kin
   [takesLastReplica, [], [], ["order"]],
   [stopsBesideStale, [], [], ["order"]],
   [promotesUnmeasured, [], ["order"]],
+  [commitsMayWait, [], ["order"]],
   [dataStaysBehind, ["move", "drain", "fence", "order"]],
   [foundByCheck, ["move", "drain", "stop", "fence", "return", "order"]],
   [unchecked, [], ["order"]],
@@ -115,6 +116,11 @@ function replicaBehind({ facts }: Question): Message | null {
 
 function promotesStale({ forecast }: Question): Message | null {
   const found = forecast?.coded.find(({ code }) => code === "promotes-stale");
+  return found === undefined ? null : warningMessage(found);
+}
+
+function commitsMayWait({ forecast }: Question): Message | null {
+  const found = forecast?.coded.find(({ code }) => code === "commits-may-wait");
   return found === undefined ? null : warningMessage(found);
 }
 

@@ -29,6 +29,8 @@ export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> =
     "没有隔离设备能解除 {node} 的隔离，因此需要解除隔离的资源不会在那里启动。",
   "forecast.confirmed-while-running":
     "{node} 仍在运行，因此其服务可能重复运行。它将被逐出集群；如果它有看门狗或 fence-reaction 为 panic，还会被复位。",
+  "forecast.commits-may-wait":
+    "维护期间，{resource} 的主库不会单独继续：如果 {node} 上的备库停止，所有提交都会等到维护结束。要在 {node} 上作业，请先运行 'muster standby {node}'。",
   "forecast.demotes-while-stale": "{resource} 将被降级，而它在 {node} 上的副本尚未同步。",
   "forecast.fence-device-failed":
     "隔离设备 {resource} 已失败。如果隔离需要它而未成功，则不会恢复任何资源。",

@@ -9,6 +9,8 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
   "commits-wait.next":
     "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。如果设置了 synchronous=when-possible，所有失联节点都被隔离后，写入也会继续。",
+  "commits-wait.unmanaged":
+    "数据库处于维护或非托管状态时，集群既不会启动备库，也不会让主库单独继续。请结束该状态，例如用 'muster unmaintenance'。",
   "replica.slots": "还没有复制槽 {slots} 的可用副本",
   "replica.next-slots":
     "故障转移到该节点会丢失复制槽。复制槽的消费者继续读取后，副本很快就可用，因此请检查消费者是否在运行，以及所有节点的 wal_level 是否为 logical。在此之前，计划内的操作会等待。",

@@ -28,6 +28,8 @@ export const ENGLISH_FORECASTS = {
     "No fence device can unfence {node}, so resources that need unfencing are not started there.",
   "forecast.confirmed-while-running":
     "{node} is still running, so its services could run twice. It would be expelled from the cluster, and reset if it has a watchdog or fence-reaction is panic.",
+  "forecast.commits-may-wait":
+    "In maintenance, the primary of {resource} does not go on alone: if the standby on {node} stops, all commits wait until the maintenance ends. To work on {node}, run 'muster standby {node}' first.",
   "forecast.demotes-while-stale":
     "{resource} would be demoted while its replica on {node} is not in sync.",
   "forecast.fence-device-failed":

@@ -6,6 +6,7 @@ import {
   Notes,
   type Parameters,
   type Paths,
+  synchronyOf,
   type Told,
 } from "../../resource-agents/postgresql/mod.ts";
 import { callEngine } from "../clients/mod.ts";
@@ -75,14 +76,6 @@ export function toldBy(env: Record<string, string | undefined>): Told {
       active: nodesOf("active"),
     },
   };
-}
-
-/** Earlier releases take `when-possible` for true, which loses no commit either. */
-function synchronyOf(value: string): Pick<Parameters, "synchronous" | "unknownSynchrony"> {
-  if (value === "when-possible") return { synchronous: value };
-  if (/^(false|no|off|n|0)$/.test(value)) return { synchronous: "never" };
-  const isKnown = /^(true|yes|on|y|1|)$/i.test(value);
-  return { synchronous: "always", ...(!isKnown && { unknownSynchrony: value }) };
 }
 
 async function ownName(): Promise<string> {

@@ -3,6 +3,7 @@ import { english } from "../../foundations/messages/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
+import { commitWarnings } from "./commits.ts";
 import { isLost, underWayDoubts, watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, resourceName } from "./placement.ts";
@@ -84,6 +85,7 @@ function* warnings(before: WorkingSet, after: WorkingSet): Iterable<ForecastWarn
   if (loop !== null) yield warning("order-cycle", { cycle: english(loop.message) });
   yield* shutdownWarnings(before, after);
   yield* watchdogWarnings(before, after);
+  yield* commitWarnings(before, after);
   if (!after.nodes.some((node) => node.online)) return;
   if (before.haveQuorum && !after.haveQuorum) yield warning("quorum-lost", {});
   if (after.config.fencingEnabled && !after.haveFencing) {

@@ -1,6 +1,7 @@
 export { awaitedAttributes, awaitedSetter, healthyValue } from "./agent-attributes.ts";
 export { type CheckReport, checkReportsOf } from "./check-reports.ts";
 export { ClusterCopy, type CopyOptions } from "./cluster-copy.ts";
+export { doCommitsWait } from "./commits.ts";
 export { hasLease, resetCause, switchRestartResets } from "./emptying.ts";
 export { awaitsFencing, isLost, membersCanFence, reachWarnings } from "./fencing.ts";
 export { forecastOf } from "./forecast.ts";
@@ -22,7 +23,6 @@ export {
   DATABASE_REMARKS,
   goesOnAlone,
   HINDRANCES,
-  holdsCommitsBack,
 } from "./postgresql.ts";
 export type { MissingQuorum, PartitionVotes } from "./quorum.ts";
 export { DRBD_IN_SYNC, replicasOf, replicationWarnings } from "./replication.ts";

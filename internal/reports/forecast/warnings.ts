@@ -23,6 +23,8 @@ const MESSAGES = {
     say("forecast.promotes-stale", { resource, node }),
   "demotes-while-stale": ({ resource, node }: Values<"resource" | "node">) =>
     say("forecast.demotes-while-stale", { resource, node }),
+  "commits-may-wait": ({ resource, node }: Values<"resource" | "node">) =>
+    say("forecast.commits-may-wait", { resource, node }),
   "order-cycle": ({ cycle }: Values<"cycle">) =>
     say("forecast.order-cycle", { cycle: asMessage(cycle) }),
   "fence-device-failed": ({ resource }: Values<"resource">) =>

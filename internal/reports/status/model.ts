@@ -134,6 +134,12 @@ export const ResourceState = z
       .describe(
         "An instance is started; of a promotable clone, promoted unless promoted-max is 0. False while it fails its health check or has lost its network",
       ),
+    commitsWait: z
+      .boolean()
+      .optional()
+      .describe(
+        "Its primary runs, but has no standby to acknowledge a commit. Its service is then down",
+      ),
     instances: z.array(Instance),
     heldUpBy: z
       .object({

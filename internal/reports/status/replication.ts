@@ -1,12 +1,7 @@
 /** Broken replication as findings. `reports/forecast/replication.ts` knows how each agent shows it. */
 import { knownAgent } from "../../foundations/cib/mod.ts";
 import { asMessage, joined, type Message, nameList, say } from "../../foundations/messages/mod.ts";
-import {
-  DATABASE_REMARKS,
-  forcedBootstrap,
-  goesOnAlone,
-  holdsCommitsBack,
-} from "../forecast/mod.ts";
+import { DATABASE_REMARKS, forcedBootstrap, goesOnAlone } from "../forecast/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 
@@ -90,30 +85,32 @@ function why({ hindrance, lagBytes, evidence }: Replica): Message {
   }
 }
 
-/** Whether a promoted instance of the resource has published that. */
-function primarySays(
-  says: typeof holdsCommitsBack,
-  { id, instances }: ResourceState,
-  nodes: Facts["nodes"],
-): boolean {
+function isAlone({ id, instances }: ResourceState, nodes: Facts["nodes"]): boolean {
   const isPromotedOn = (name: string): boolean =>
     instances.some(({ node, state }) => node === name && state === "promoted");
   return nodes.some(
-    ({ name, attributes }) => isPromotedOn(name) && says(id, (key) => attributes[key]),
+    ({ name, attributes }) => isPromotedOn(name) && goesOnAlone(id, (key) => attributes[key]),
   );
 }
 
-export function commitsWaiting({ resources, nodes }: Facts): Finding[] {
+export function commitsWaiting({ resources }: Facts): Finding[] {
   return resources
-    .filter((resource) => primarySays(holdsCommitsBack, resource, nodes))
-    .map(({ id }) => finding("commits-wait", id));
+    .filter(({ commitsWait }) => commitsWait)
+    .map(({ id, managed }) => {
+      const found = finding("commits-wait", id);
+      if (managed) return found;
+      return {
+        ...found,
+        ...sentencesOf({ ...messagesOf(found), next: say("commits-wait.unmanaged") }, ""),
+      };
+    });
 }
 
 /** What ocf:muster:postgresql has noticed about servers that work. Missing slots make a standby count as behind instead. */
 export function* databaseRemarks({ resources, nodes }: Facts): Generator<Finding> {
   for (const resource of resources.filter(({ agent }) => agent === "ocf:muster:postgresql")) {
     const { id } = resource;
-    if (primarySays(goesOnAlone, resource, nodes)) yield finding("database-alone", id);
+    if (isAlone(resource, nodes)) yield finding("database-alone", id);
     for (const remark of DATABASE_REMARKS.filter((each) => each !== "slots-missing")) {
       const valueOn = ({ attributes }: Facts["nodes"][number]): string =>
         attributes[`${id}-${remark}`] ?? "";

@@ -12,7 +12,7 @@ import {
 import { addScores, isTrue, withoutInstance } from "../../foundations/base/mod.ts";
 import { jobAttribute, parseJobReport } from "../../foundations/cib/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled } from "../crm-output/mod.ts";
-import { checkReportsOf, pairsOf, replicasOf } from "../forecast/mod.ts";
+import { checkReportsOf, doCommitsWait, pairsOf, replicasOf } from "../forecast/mod.ts";
 import { failsItsChecks } from "./check-findings.ts";
 import { addressStateOf } from "./link-addresses.ts";
 import type { Instance, ResourceState } from "./model.ts";
@@ -136,6 +136,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     serving:
       !failsItsChecks({ checks, instances }) &&
       instances.some((each) => serves(each) || (neverPromoted && isSteady(each.state))),
+    ...(doCommitsWait(working, copies) && { commitsWait: true }),
     instances,
     replicas: promotable ? replicasOf(working, copies) : undefined,
     ...(checks.length > 0 && { checks }),

@@ -20,6 +20,14 @@ import { listOf, type Promotion } from "./record.ts";
 /** When commits wait for a standby. The parameter `synchronous` has true for always, and false for never. */
 export type Synchrony = "always" | "when-possible" | "never";
 
+/** Earlier releases take `when-possible` for true, which loses no commit either. */
+export function synchronyOf(value: string): { synchronous: Synchrony; unknownSynchrony?: string } {
+  if (value === "when-possible") return { synchronous: value };
+  if (/^(false|no|off|n|0)$/.test(value)) return { synchronous: "never" };
+  const isKnown = /^(true|yes|on|y|1|)$/i.test(value);
+  return { synchronous: "always", ...(!isKnown && { unknownSynchrony: value }) };
+}
+
 /** Another node of the cluster. */
 export interface Peer {
   /** It confirms each change of an attribute. */

@@ -254,12 +254,6 @@ test("a primary that has gone on alone is a notice, since its standby has a find
   expect(judge(now).findings).toMatchObject([{ kind: "database-alone", severity: "notice" }]);
 });
 
-test("commits that wait for a standby are an outage", () => {
-  const now = database({});
-  now.nodes[0]!.attributes["data-lag"] = "commits-wait";
-  expect(judge(now).findings[0]).toMatchObject({ kind: "commits-wait", severity: "critical" });
-});
-
 test("a database that waits names the nodes, and offers no command that loses commits", () => {
   const { findings } = judge(database({ "data-state": "waiting 5 node1,node3" }, false));
   expect(findings[0]).toMatchObject({ kind: "promotion-waits", command: [] });
