@@ -213,7 +213,7 @@ export const PROGRAMS: Program[] = [
   {
     file: "databases/database-faults.ts",
     about:
-      "that database with pgbench, pgbouncer, an archive and a subscriber under seeded faults, on three nodes and on a pair, with no command typed; overload as a control; a planted loss",
+      "that database with pgbench, pgbouncer, an archive and a subscriber under seeded faults, on three nodes and on a pair, with no command typed; shutdowns of the whole pair; overload as a control; a planted loss",
     runs: [
       { words: "local faults control planted" },
       { name: "database-pair", words: "local pair" },

@@ -2,7 +2,8 @@
  * The database of the guide on the default cluster of `muster init`, under random faults and with no command typed.
  * It has an archive, a subscriber, and clients behind pgbouncer (`database/application.ts`).
  * See harness/checks.ts for its use. SEED and FAULTS (40, or 20 for the pair) choose the faults; ONLY=NAME,... names the kinds.
- * `faults` has three nodes, and `pair` two with an arbitrator. `control` only keeps the primary busy, and passes if it stays.
+ * `faults` has three nodes, and `pair` two with an arbitrator, which then shut down together SHUTDOWNS (10) times.
+ * `control` only keeps the primary busy, and passes if it stays.
  * The check `planted` lets the client commit without a standby, and passes if writes are then missed.
  */
 import { loadavg } from "node:os";
@@ -107,8 +108,10 @@ async function faults(nodes: string[]): Promise<string> {
   const kinds =
     process.env["ONLY"]?.split(",") ?? Object.keys(nodes === PAIR ? PAIR_FAULTS : FAULTS);
   const rounds = Array.from({ length: Math.ceil(count / kinds.length) }, () => shuffled(kinds));
+  const shutdowns = nodes === PAIR ? Number(process.env["SHUTDOWNS"] ?? 10) : 0;
+  const drawn = [...rounds.flat().slice(0, count), ...Array(shutdowns).fill("both-shut-down")];
   const client = await setUp(nodes);
-  for (const [at, kind] of rounds.flat().slice(0, count).entries()) {
+  for (const [at, kind] of drawn.entries()) {
     const lost = await suffer(nodes, client, kind, at + 1).catch((error: Error) => {
       const states = nodes.map((node) => on(node, "muster status; crm_mon -1A").out);
       console.log(states.join("\n"));
@@ -117,7 +120,7 @@ async function faults(nodes: string[]): Promise<string> {
     ensure(lost === 0, `${kind} lost acknowledged writes`);
   }
   client.stop();
-  return `${count} faults with seed ${SEED}, and none of ${client.acknowledged().length} acknowledged writes is lost; the subscriber has them, and ${transactions} transactions of pgbench`;
+  return `${count} faults with seed ${SEED}${shutdowns > 0 ? ` and ${shutdowns} shutdowns` : ""}, and none of ${client.acknowledged().length} acknowledged writes is lost; the subscriber has them, and ${transactions} transactions of pgbench`;
 }
 
 /** Clients on the application's machine overload the primary, and then take all of its connections. */

@@ -16,10 +16,14 @@ import {
   slowDown,
   speedUp,
 } from "./faults.ts";
-import { statusOn } from "./guide.ts";
+import { PAIR, statusOn } from "./guide.ts";
 
 function waits(node: string): boolean {
   return statusOn(node)?.findings.some(({ kind }) => kind === "promotion-waits") === true;
+}
+
+function isAlone(asked: string): boolean {
+  return statusOn(asked)?.findings.some(({ kind }) => kind === "database-alone") === true;
 }
 
 /** The node has quorum through the arbitrator, and lacks commits. */
@@ -54,6 +58,50 @@ export const PAIR_FAULTS: Faults = {
     await promoted(scene);
     await goesOn(scene);
     lab("heal", scene.primary);
+  },
+  async "cut-off-primary-returns-alone"(scene) {
+    lab("cut", scene.primary);
+    await promoted(scene);
+    await goesOn(scene);
+    await powerOff(scene.standbys[0]);
+    lab("heal", scene.primary);
+    return ensureWait(scene.primary);
+  },
+  // It can heal before the loss is noticed, while the node empties itself, or during the wait for its watchdog.
+  async "short-cut"(scene) {
+    const node = scene.random() < 0.7 ? scene.primary : scene.standbys[0];
+    const seconds = 2 + scene.random() * 18;
+    lab("cut", node);
+    await Bun.sleep(seconds * 1000);
+    lab("heal", node);
+    return `${node} for ${seconds.toFixed(0)} s`;
+  },
+  async "split-while-alone"(scene) {
+    const [primary, standby] = [scene.primary, scene.standbys[0]];
+    slowDown(standby, 0);
+    await goesOn(scene);
+    await until("the cluster knows", () => isAlone(standby), LIMIT_S, 1000);
+    lab("block", primary, standby);
+    const isLost = (): boolean =>
+      statusOn(primary)?.nodes.some(({ name, state }) => name === standby && state !== "online") ===
+      true;
+    await until("the split", isLost, LIMIT_S, 1000);
+    await Bun.sleep(15_000);
+    await scene.client.writes(60);
+    lab("unblock", primary, standby);
+    speedUp(standby);
+  },
+  async "primary-shuts-down-while-alone"(scene) {
+    slowDown(scene.standbys[0], 0);
+    await goesOn(scene);
+    await shutDown(scene.primary);
+    speedUp(scene.standbys[0]);
+  },
+  async "both-shut-down"(scene) {
+    const fromMs = Date.now();
+    const [first, second] = scene.random() < 0.5 ? PAIR : PAIR.toReversed();
+    await Promise.all([shutDown(first!), pause(scene, 1).then(() => shutDown(second!))]);
+    return `${first} first, off after ${((Date.now() - fromMs) / 1000).toFixed(0)} s`;
   },
   async "standby-crashes"(scene) {
     await powerOff(scene.standbys[0]);
