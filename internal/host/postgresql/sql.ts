@@ -33,6 +33,7 @@ export const SENDING = `case when not pg_is_in_recovery() then jsonb_build_objec
   'flushed', ${number("pg_current_wal_flush_lsn()")},
   'names', current_setting('synchronous_standby_names'),
   'senders', array(select jsonb_build_object('pid', pid, 'name', application_name, 'isOurs', usename = '${ROLE}',
+      'isLogical', exists (select from pg_replication_slots where active_pid = pid and slot_type = 'logical'),
       'isStreaming', state = 'streaming', 'acknowledges', sync_state = 'quorum',
       'written', ${number("write_lsn")}, 'flushed', ${number("flush_lsn")}, 'replayed', ${number("replay_lsn")})
     from pg_stat_replication where pid <> pg_backend_pid() order by flush_lsn desc nulls last)) end`;

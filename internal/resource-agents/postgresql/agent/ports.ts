@@ -184,6 +184,8 @@ export interface Sender {
   name: string;
   /** It belongs to the agent's role. */
   isOurs: boolean;
+  /** It decodes the log for a subscriber, or for a tool such as Debezium. */
+  isLogical: boolean;
   isStreaming: boolean;
   /** Commits may count on it. */
   acknowledges: boolean;

@@ -207,6 +207,7 @@ export class Postgres {
       pid: standby.reconnects ? ++connections : standby.name.charCodeAt(0),
       name: standby.name,
       isOurs: true,
+      isLogical: false,
       isStreaming: true,
       acknowledges: this.#mayAcknowledge(standby),
       written: standby.data.log.length * RECORD,
