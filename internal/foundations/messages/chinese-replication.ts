@@ -28,6 +28,9 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "database-old-program.text": "{subject} 的数据库服务仍在运行已被替换的程序",
   "database-old-program.next":
     "PostgreSQL 的更新要重启后才生效。对该数据库运行 'muster restart' 即可，其间只切换一次主库。",
+  "database-lacks-programs.text": "{subject} 的某个节点缺少 PostgreSQL 的程序",
+  "database-lacks-programs.next":
+    "请安装该软件包，无需重启。缺少 pg_waldump 时，停止数据库会清空不记录日志的表；缺少其他程序时，备库可能无法重新加入。",
   "database-limit-raised.text": "{subject} 运行时的上限高于其配置值",
   "database-limit-raised.next":
     "数据库服务会沿用上一个主库的上限。要降低上限，请停止并重新启动整个数据库；参见 'muster help database'。如果只是各节点的文件不同，请将其改为一致。",

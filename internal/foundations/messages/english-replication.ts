@@ -30,6 +30,9 @@ export const ENGLISH_REPLICATION = {
   "database-old-program.text": "Servers of {subject} still run a program that has been replaced",
   "database-old-program.next":
     "An update of PostgreSQL takes effect only at a restart. 'muster restart' with the database's name does that, with one switch.",
+  "database-lacks-programs.text": "A node of {subject} lacks programs of PostgreSQL",
+  "database-lacks-programs.next":
+    "Install that package; no restart is needed. Without pg_waldump, a stop empties the unlogged tables. Without the others, a standby may be unable to rejoin.",
   "database-limit-raised.text": "{subject} runs with a higher limit than its settings have",
   "database-limit-raised.next":
     "A server takes the limit over from the last primary. To lower it, stop and start the whole database; see 'muster help database'. If only the nodes' files differ, make them the same.",

@@ -123,6 +123,7 @@ export const FINDINGS = {
   "database-refuses": { ...WARNING, about: "resource" },
   "database-mistake": { ...WARNING, about: "resource" },
   "database-not-synchronous": { ...WARNING, about: "resource" },
+  "database-lacks-programs": { ...WARNING, about: "resource" },
   "database-disk-fills": { ...WARNING, about: "resource" },
   "database-archive-fails": { ...WARNING, about: "resource" },
   "database-displaced": { ...WARNING, about: "resource" },

@@ -31,6 +31,7 @@ export const DATABASE_REMARKS = [
   "disk-fills",
   "needs-restart",
   "old-program",
+  "lacks-programs",
   "limit-raised",
   "slots-lost",
   "slots-stay",

@@ -6,6 +6,7 @@ import { exists } from "./data.ts";
 import { beforeDemotion, demote } from "./demotion.ts";
 import { Failure, type Instance, tolerate, until } from "./instance.ts";
 import { afterStop, monitor } from "./monitor.ts";
+import { missingPrograms } from "./packages.ts";
 import { isRejoining, isRunning, startRejoining, stopRejoining, stopServer } from "./processes.ts";
 import { beforePromotion, promote } from "./promotion.ts";
 import { rejoin } from "./rejoin.ts";
@@ -48,24 +49,27 @@ export async function perform(db: Instance, action: string): Promise<number> {
   return typeof code === "number" ? code : Ocf.ok;
 }
 
-function validate(db: Instance): void {
+function validate(db: Instance, programs: "essential" | "all"): void {
   const lacking = (message: string): Failure => new Failure(message, Ocf.notInstalled);
   if (!exists(db, `${db.bindir}/pg_ctl`))
     throw lacking(
       `PostgreSQL 13 or later is not installed in ${db.bindir}; install it, or set bindir and pgdata`,
     );
+  const missing = missingPrograms(db, programs);
+  if (missing !== "") throw lacking(`${db.bindir} lacks ${missing}`);
   if (db.cluster.key() === null)
     throw lacking("the cluster has no key; create one with 'pcs cluster authkey corosync'");
   if (Number.isNaN(db.owner.uid))
     throw lacking(`no such user, or the name service does not answer: ${db.owner.name}`);
-  if (!db.machine.hasProgram("setpriv")) throw lacking("no such program: setpriv");
+  if (!db.machine.hasProgram("setpriv"))
+    throw lacking("no such program: setpriv (package util-linux)");
   if (!/^\d+$/.test(db.port))
     throw new Failure(`pgport is not a number: ${db.port}`, Ocf.notConfigured);
 }
 
-/** A start accepts this mistake, as it always has. */
+/** A start accepts what only this refuses, because the database works with it. */
 function validateAll(db: Instance): void {
-  validate(db);
+  validate(db, "all");
   if (db.unknownSynchrony !== undefined)
     throw new Failure(
       `synchronous is true, when-possible or false; '${db.unknownSynchrony}' counts as true`,
@@ -76,7 +80,7 @@ function validateAll(db: Instance): void {
 /** The instance counts as started while it rejoins. So a full disk or a long copy is no failure that someone has to clean up. */
 async function start(db: Instance): Promise<void> {
   const { notes, files, bindir, pgdata, datadir } = db;
-  validate(db);
+  validate(db, "essential");
   if (!db.notifies)
     throw new Failure(
       "the resource has to be a promotable clone with notify=true",

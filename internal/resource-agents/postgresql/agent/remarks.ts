@@ -6,6 +6,7 @@ import { printable, publish } from "./attributes.ts";
 import { displacedData } from "./copy.ts";
 import type { Instance } from "./instance.ts";
 import { unmetLimits } from "./limits.ts";
+import { missingPrograms } from "./packages.ts";
 import type { Survey } from "./ports.ts";
 import { complaintAboutFiles, settingLines, settingsFile, writeSettings } from "./settings.ts";
 
@@ -37,6 +38,7 @@ export async function commonRemarks(db: Instance, survey: Survey): Promise<Remar
     displaced: displacedData(db).join(","),
     "needs-restart": [...pending].sort().join(","),
     "old-program": db.server.hasOldProgram() ? `${db.bindir}/postgres` : "",
+    "lacks-programs": missingPrograms(db, "all"),
     "limit-raised": isStandby ? "" : less.join(","),
     "slots-unused": unusedSlots(survey.slots, survey.usualLogBytes, isStandby).join(","),
   };

@@ -1,5 +1,7 @@
 /** What the agent does about servers that hang or do not advance, and what it leaves alone. */
 import { expect, test } from "bun:test";
+import { Ocf } from "../../../../internal/foundations/base/mod.ts";
+import { missingPrograms } from "../../../../internal/resource-agents/postgresql/agent/packages.ts";
 import type { Node } from "./world/node.ts";
 import { World } from "./world/world.ts";
 
@@ -249,4 +251,39 @@ test("a disk is named from 90% on, even while the server does not start", async 
   Object.assign(world.node("b"), { server: null, refusesToStart: true });
   await world.pass(10_000);
   expect([await remarkAt(87), await remarkAt(84)]).toEqual(["/db/main 87%", ""]);
+});
+
+test("a missing program is named with its package, and stops no database that works without it", async () => {
+  const world = await World.running();
+  const node = world.node("b");
+  const codeOf = async (action: string): Promise<number> => {
+    const { process, code } = node.spawn(action);
+    await world.until(action, () => !process.isAlive);
+    return code;
+  };
+  expect(await codeOf("validate-all")).toBe(Ocf.ok);
+  node.disk.remove("/bin/pg_waldump");
+  expect(await codeOf("validate-all")).toBe(Ocf.notInstalled);
+  node.powerOff();
+  world.bringBack(node);
+  await world.untilWhole();
+  await world.pass(10_000);
+  expect(node.attributes.get("db-lacks-programs")).toBe("pg_waldump (package postgresql-contrib)");
+  node.disk.remove("/bin/psql");
+  expect(await codeOf("start")).toBe(Ocf.notInstalled);
+});
+
+test.each([
+  [
+    "/usr/lib/postgresql/17/bin",
+    "pg_waldump (package postgresql-17), pg_basebackup (package postgresql-client-17)",
+  ],
+  ["/usr/pgsql-16/bin", "pg_waldump (package postgresql16), pg_basebackup (package postgresql16)"],
+  [
+    "/usr/bin",
+    "pg_waldump (package postgresql-contrib), pg_basebackup (package postgresql-server)",
+  ],
+])("the packages of %s", (bindir, expected) => {
+  const files = { status: (path: string) => (/waldump|basebackup/.test(path) ? null : {}) };
+  expect(missingPrograms({ bindir, files } as never, "all")).toBe(expected);
 });

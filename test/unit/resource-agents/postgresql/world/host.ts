@@ -16,6 +16,9 @@ import { DATA, type Data, NOTES, type Postgres } from "./postgres.ts";
 import type { Servers } from "./servers.ts";
 import { Killed, Process, type Time } from "./time.ts";
 
+const PROGRAMS =
+  "postgres pg_ctl pg_controldata psql pg_isready pg_waldump pg_rewind pg_basebackup initdb";
+
 export abstract class Host {
   abstract readonly world: Servers;
   abstract readonly time: Pick<Time, "nowMs" | "sleep">;
@@ -36,7 +39,12 @@ export abstract class Host {
 
   constructor(name: string) {
     this.name = name;
-    for (const path of ["/bin/pg_ctl", "/etc/hba", "/db/readme", "/run/readme"])
+    for (const path of [
+      ...PROGRAMS.split(" ").map((each) => `/bin/${each}`),
+      "/etc/hba",
+      "/db/readme",
+      "/run/readme",
+    ])
       this.disk.put(path, "");
   }
 
