@@ -19,6 +19,9 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "在此期间不会测量其备库，故障转移也可能不会发生。系统用户必须能通过本地套接字连接数据库 postgres。",
   "database-mistake.text": "{subject} 的配置有错误",
   "database-mistake.next": "请更正该行。正在运行的数据库不受影响，但停止后将无法再启动。",
+  "database-listens-on.text": "{subject} 的某个数据库服务没有监听浮动地址",
+  "database-listens-on.next":
+    "它只监听启动时已有的地址，因此客户端在浮动地址上会被拒绝。请从配置中删除 listen_addresses 或将其设为 '*'，然后对该数据库运行 'muster restart'。",
   "database-not-synchronous.text": "{subject} 的一项配置覆盖了同步模式，因此故障转移可能丢失提交",
   "database-not-synchronous.next":
     "请从 postgresql.conf 中或用 ALTER SYSTEM RESET 删除该配置，然后重新加载。如果提交不应等待备库，请改为在资源上设置 synchronous=false。如果设置了 synchronous=when-possible，在完成其中一项之前，不会有备库接管。",

@@ -20,6 +20,9 @@ export const ENGLISH_REPLICATION = {
   "database-mistake.text": "The settings of {subject} have a mistake",
   "database-mistake.next":
     "Correct that line. The running server is not affected, but it would not start again after a stop.",
+  "database-listens-on.text": "A server of {subject} does not listen on the floating address",
+  "database-listens-on.next":
+    "It listens only on the addresses that it had at its start, so clients are refused there. Remove listen_addresses from its settings, or set it to '*', and run 'muster restart' with the database's name.",
   "database-not-synchronous.text":
     "A setting of {subject} overrides its synchronous mode, so a failover can lose commits",
   "database-not-synchronous.next":

@@ -45,6 +45,7 @@ export const SURVEY = `select jsonb_build_object(
   'namesFrom', (select sourcefile from pg_settings where name = 'synchronous_standby_names'),
   'synchronousCommit', current_setting('synchronous_commit'),
   'logLevel', current_setting('wal_level'),
+  'listenAddresses', current_setting('listen_addresses'),
   'slots', ${SLOTS},
   'logBytes', (select count(*) from pg_ls_dir('pg_wal') name where name ~ '^[0-9A-F]{24}$') * pg_size_bytes(current_setting('wal_segment_size')),
   'usualLogBytes', greatest(pg_size_bytes(current_setting('wal_keep_size')), pg_size_bytes(current_setting('max_wal_size'))),

@@ -23,6 +23,7 @@ export {
   DATABASE_REMARKS,
   goesOnAlone,
   HINDRANCES,
+  listensOn,
 } from "./postgresql.ts";
 export type { MissingQuorum, PartitionVotes } from "./quorum.ts";
 export { DRBD_IN_SYNC, replicasOf, replicationWarnings } from "./replication.ts";

@@ -5,6 +5,7 @@ export {
   DATABASE_REMARKS,
   HINDRANCES,
   type Hindrance,
+  listensOn,
 } from "../../resource-agents/postgresql/mod.ts";
 
 interface Measured {

@@ -124,6 +124,7 @@ export const FINDINGS = {
   "database-mistake": { ...WARNING, about: "resource" },
   "database-not-synchronous": { ...WARNING, about: "resource" },
   "database-lacks-programs": { ...WARNING, about: "resource" },
+  "database-listens-on": { ...WARNING, about: "resource" },
   "database-disk-fills": { ...WARNING, about: "resource" },
   "database-archive-fails": { ...WARNING, about: "resource" },
   "database-displaced": { ...WARNING, about: "resource" },

@@ -1,7 +1,7 @@
 /** Broken replication as findings. `reports/forecast/replication.ts` knows how each agent shows it. */
 import { knownAgent } from "../../foundations/cib/mod.ts";
 import { asMessage, joined, type Message, nameList, say } from "../../foundations/messages/mod.ts";
-import { DATABASE_REMARKS, forcedBootstrap, goesOnAlone } from "../forecast/mod.ts";
+import { DATABASE_REMARKS, forcedBootstrap, goesOnAlone, listensOn } from "../forecast/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 
@@ -107,14 +107,19 @@ export function commitsWaiting({ resources }: Facts): Finding[] {
 }
 
 /** What ocf:muster:postgresql has noticed about servers that work. Missing slots make a standby count as behind instead. */
-export function* databaseRemarks({ resources, nodes }: Facts): Generator<Finding> {
+export function* databaseRemarks({ resources, nodes, services }: Facts): Generator<Finding> {
   for (const resource of resources.filter(({ agent }) => agent === "ocf:muster:postgresql")) {
     const { id } = resource;
     if (isAlone(resource, nodes)) yield finding("database-alone", id);
+    const addresses = services
+      .filter((service) => service.resources.includes(id))
+      .flatMap((service) => service.addresses.flatMap(({ ip }) => ip ?? []));
     for (const remark of DATABASE_REMARKS.filter((each) => each !== "slots-missing")) {
       const valueOn = ({ attributes }: Facts["nodes"][number]): string =>
         attributes[`${id}-${remark}`] ?? "";
-      const concerned = nodes.filter((node) => valueOn(node) !== "");
+      const matters = (value: string): boolean =>
+        value !== "" && (remark !== "listens-on" || addresses.some((ip) => !listensOn(value, ip)));
+      const concerned = nodes.filter((node) => matters(valueOn(node)));
       if (concerned.length === 0) continue;
       const detail = [...Map.groupBy(concerned, valueOn)]
         .map(([value, same]) => `${same.map(({ name }) => name).join(", ")}: ${value}`)

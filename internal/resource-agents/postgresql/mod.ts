@@ -8,4 +8,10 @@ export { type NoteFiles, Notes, type Paths } from "./agent/notes.ts";
 export * from "./agent/ports.ts";
 export { type Synchrony, synchronyOf } from "./alone.ts";
 export { lsnNumber, lsnText } from "./log.ts";
-export { DATABASE_REMARKS, HINDRANCES, type Hindrance, hindranceOf } from "./published.ts";
+export {
+  DATABASE_REMARKS,
+  HINDRANCES,
+  type Hindrance,
+  hindranceOf,
+  listensOn,
+} from "./published.ts";

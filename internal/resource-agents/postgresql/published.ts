@@ -25,6 +25,7 @@ export const HINDRANCES = [
 export const DATABASE_REMARKS = [
   "refuses",
   "mistake",
+  "listens-on",
   "not-synchronous",
   "archive-fails",
   "displaced",
@@ -40,6 +41,23 @@ export const DATABASE_REMARKS = [
 ] as const;
 
 export type DatabaseRemark = (typeof DATABASE_REMARKS)[number];
+
+/** The value of the remark `listens-on`, which is empty for `*`. `bindsAhead`: the kernel lets it bind an address that has yet to arrive. */
+export function listeningText(setting: string, bindsAhead: boolean): string {
+  const addresses = setting.split(",").map((each) => each.trim());
+  return addresses.includes("*") ? "" : `${addresses.join(",")}${bindsAhead ? BINDS_AHEAD : ""}`;
+}
+
+const BINDS_AHEAD = " with ip_nonlocal_bind";
+
+/** Whether a server with that remark takes connections at an address that arrives after its start. */
+export function listensOn(text: string, address: string): boolean {
+  const addresses = text.replace(BINDS_AHEAD, "").split(",");
+  return (
+    addresses.includes(address.includes(":") ? "::" : "0.0.0.0") ||
+    (text.endsWith(BINDS_AHEAD) && addresses.includes(address))
+  );
+}
 
 /** Why a standby does not replicate. */
 export interface Hindrance {

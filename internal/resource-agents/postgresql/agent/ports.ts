@@ -215,6 +215,7 @@ export interface Survey {
   namesFrom: string | null;
   synchronousCommit: string;
   logLevel: string;
+  listenAddresses: string;
   slots: Slot[];
   /** The size of the log, and how much of it the server keeps anyway. */
   logBytes: number;

@@ -1,5 +1,5 @@
 /** What the status is told about a server that works. */
-import { DATABASE_REMARKS, type DatabaseRemark } from "../published.ts";
+import { DATABASE_REMARKS, type DatabaseRemark, listeningText } from "../published.ts";
 import { unusedSlots } from "../slots.ts";
 import { tendArchive } from "./archive.ts";
 import { printable, publish } from "./attributes.ts";
@@ -34,6 +34,7 @@ export async function commonRemarks(db: Instance, survey: Survey): Promise<Remar
   for (const name of ["restore_command", ...less]) pending.delete(name);
   return {
     mistake: mistake || (survey.wrongRule ?? ""),
+    "listens-on": listeningText(survey.listenAddresses, bindsAhead(db)),
     "archive-fails": await tendArchive(db, survey.lastUnarchived),
     displaced: displacedData(db).join(","),
     "needs-restart": [...pending].sort().join(","),
@@ -42,6 +43,12 @@ export async function commonRemarks(db: Instance, survey: Survey): Promise<Remar
     "limit-raised": isStandby ? "" : less.join(","),
     "slots-unused": unusedSlots(survey.slots, survey.usualLogBytes, isStandby).join(","),
   };
+}
+
+function bindsAhead({ files }: Instance): boolean {
+  return ["ipv4", "ipv6"].some(
+    (family) => files.read(`/proc/sys/net/${family}/ip_nonlocal_bind`)?.trim() === "1",
+  );
 }
 
 /** Also keeps the settings that stand in while the files have a mistake; see `writeSettings`. */

@@ -248,6 +248,22 @@ test("a primary whose disk fills up is offered a switch to a standby that has ro
   expect(found(1)).toEqual(["database-disk-fills", "node2: /db 93%", ""]);
 });
 
+test.each([
+  ["192.0.2.12", "192.0.2.54", true],
+  ["192.0.2.12,192.0.2.54", "192.0.2.54", true],
+  ["192.0.2.12 with ip_nonlocal_bind", "192.0.2.54", true],
+  ["192.0.2.12,192.0.2.54 with ip_nonlocal_bind", "192.0.2.54", false],
+  ["0.0.0.0", "192.0.2.54", false],
+  ["0.0.0.0", "2001:db8::54", true],
+  ["192.0.2.12", null, false],
+])("a server listens on %s, and the floating address is %s", (listensOn, ip, isRefused) => {
+  const now = database({ "data-lag": "in-sync 0", "data-listens-on": listensOn });
+  const service = now.services.find(({ resources }) => resources.includes("data"))!;
+  service.addresses = ip === null ? [] : [{ id: "ip", ip, nodes: ["node1"] }];
+  const kinds = judge(now).findings.map(({ kind }) => kind);
+  expect(kinds.includes("database-listens-on")).toBe(isRefused);
+});
+
 test("a primary that has gone on alone is a notice, since its standby has a finding of its own", () => {
   const now = database({});
   now.nodes[0]!.attributes["data-lag"] = "alone";

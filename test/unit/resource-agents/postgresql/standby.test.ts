@@ -287,3 +287,12 @@ test.each([
   const files = { status: (path: string) => (/waldump|basebackup/.test(path) ? null : {}) };
   expect(missingPrograms({ bindir, files } as never, "all")).toBe(expected);
 });
+
+test("a server that does not listen on all addresses says so", async () => {
+  const world = await World.running();
+  world.node("a").settings["listen_addresses"] = "localhost, 192.0.2.11";
+  world.node("b").settings["listen_addresses"] = "localhost, *";
+  await world.pass(10_000);
+  const said = world.nodes.map(({ attributes }) => attributes.get("db-listens-on") ?? "");
+  expect(said).toEqual(["localhost,192.0.2.11", "", ""]);
+});

@@ -236,6 +236,7 @@ function localOf(node: Host): Ports["local"] {
         slots: own.slots(world.standbysOf(own)),
         synchronousCommit: "on",
         logLevel: "replica",
+        listenAddresses: node.settings["listen_addresses"] ?? "*",
         logBytes: 0,
         usualLogBytes: 0,
         lines: [],
