@@ -141,12 +141,18 @@ test("an acknowledged file stays, with what is made of it", async () => {
   expect(await told(one, two, ["/etc/aliases"])).toEqual(["spare /etc/aliases acknowledged"]);
 });
 
-test("a file that changes after the preview is not replaced", async () => {
-  const [one, two] = edited();
+test.each<[string, Tree, Tree]>([
+  ["is edited", { "/etc/shop/conf.d/gone": "new" }, { "/etc/shop/conf.d/gone": "meanwhile" }],
+  ["is edited", { "/etc/shop/conf.d/gone": null }, { "/etc/shop/conf.d/gone": "meanwhile" }],
+  ["is made", { "/etc/shop/a": "new" }, { "/etc/shop/a": "meanwhile" }],
+  ["is removed", { "/etc/shop/conf.d/gone": "new" }, { "/etc/shop/conf.d/gone": null }],
+])("a file that %s after the preview stays as it is", async (_, here, meanwhile) => {
+  const [one, two] = edited(here);
   const { offer } = await one.changesOn(two);
-  two.edit({ [MAIN]: "meanwhile" });
+  two.edit(meanwhile);
+  const before = two.tree();
   expect(await two.ask({ step: "write", offer })).toMatchObject({ ok: false });
-  expect(two.tree()).toEqual({ ...BEFORE, [MAIN]: "meanwhile" });
+  expect(two.tree()).toEqual(before);
 });
 
 test("a renewed certificate behind a link arrives, through the node's own link or as a plain file", async () => {
