@@ -82,8 +82,9 @@ const ON_THE_HOST: Step[] = [
   { name: "fuzzing", command: `npm run --silent fuzz -- --seconds 120 --seed ${FIRST_SEED}` },
   {
     name: "simulation",
-    command: `npm run --silent sim -- --all-modes --seeds 20 --from ${FIRST_SEED}`,
+    command: `npm run --silent sim -- --all-modes --seeds 20 --rate --from ${FIRST_SEED}`,
   },
+  { name: "open-failures", command: "! grep '^[^#]' test/simulator/open-failures.txt" },
 ];
 
 const LONG_TESTS = withOriginals("long-tests", "env -u MUSTER_SHARED npm run --silent test:long");
@@ -100,8 +101,13 @@ const SIMULATIONS: Step[] = [
     "watchdog-simulation": "--init --seeds 50",
   }).map(([name, words]) => ({
     name,
-    command: `npm run --silent sim -- ${words} --from ${FIRST_SEED}`,
+    command: `npm run --silent sim -- ${words} --rate --from ${FIRST_SEED}`,
   })),
+  { name: "enumeration", command: "bun test/simulator/programs/enumerate.ts" },
+  {
+    name: "database-simulation",
+    command: `bun test/simulator/programs/enumerate.ts --hours 100 --from ${FIRST_SEED}`,
+  },
   { name: "forecast", command: "bun test/simulator/programs/forecast.ts" },
   { name: "hurried-administrator", command: `bun test/hurried/sandbox.ts ${FIRST_SEED} 105` },
   { name: "planted-bugs", command: "bun test/simulator/programs/bugs.ts" },

@@ -1,4 +1,4 @@
-/** Leaves out of a new graph what has to wait for earlier transitions. internal/README.md says why that is safe. */
+/** Leaves out of a new graph what has to wait for earlier transitions. internal/safety.md says why that is safe. */
 
 import {
   type Graph,

@@ -27,7 +27,7 @@ const TIMER = "f:power-check";
 /**
  * Asks the power devices about a member that has fallen silent, and tells the ring if it has no
  * power. Each member watches the next one in the list of members, because nothing can be agreed on
- * while the token is lost. internal/README.md explains why this is safe.
+ * while the token is lost. internal/safety.md explains why this is safe.
  */
 export class PowerCheck {
   readonly #context: Context;

@@ -23,7 +23,7 @@ interface Report {
 
 /**
  * Asks power devices about nodes, and decides whose "off" is trusted. The power check, the wait in a
- * split and the choice of a fencing level all go by this. internal/README.md explains why it is safe.
+ * split and the choice of a fencing level all go by this. internal/safety.md explains why it is safe.
  */
 export class PowerReports {
   readonly #context: Context;

@@ -1,18 +1,6 @@
 /**
  * When may a primary acknowledge commits alone? With `synchronous: when-possible`, it does so while it has no standby.
- *
- * What has to hold is this: **no standby is promoted without an order once the primary has acknowledged a commit alone.**
- * The record cannot ensure that, because a node that is off or cut off keeps its old record, and an arbitrator can give it
- * quorum later. So the primary also *vouches* for nodes, by an attribute, and the election takes no other (`election.ts`).
- *
- * 1. The primary vouches for itself and its standbys only while the record says sync. A node loses the attribute when it boots,
- *    and whenever its instance starts or stops.
- * 2. To go on alone, the primary first withdraws the attribute everywhere. That counts only if `areAllTold`, before and after.
- * 3. It then saves the `alone` record, and only then lets commits through. It is the only holder in that record, and no other
- *    node is elected from it. So it can return alone after a crash: while its disk has that record, nobody has replaced it.
- *    For a switch, it saves the `handedOver` record first.
- * 4. It returns to sync by the steps of `holders.ts`. A primary that is not vouched for does not believe a record that says
- *    sync, since that may be from an old copy of the configuration.
+ * "The PostgreSQL pair" in internal/safety.md says why no commit is lost by that.
  */
 import type { Standby } from "./holders.ts";
 import { listOf, type Promotion } from "./record.ts";

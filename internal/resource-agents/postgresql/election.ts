@@ -9,7 +9,7 @@
  *    writer, so the longer contains the shorter. A newer timeline began with all that was acknowledged before it, by this same
  *    argument. That needs numbers that only grow, so a promotion is recorded before it begins, and takes an unused number.
  * 5. A primary that may go on alone has commits that no standby has, and an absent node's record does not show that. So only
- *    a standby that the primary still vouched for may take its place (`alone.ts`).
+ *    a standby that the primary still vouched for may take its place (internal/safety.md).
  *
  * The positions must be read while there is no primary, so that no further commit can be acknowledged.
  */

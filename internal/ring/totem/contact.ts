@@ -1,6 +1,6 @@
 import { assert } from "../../foundations/base/mod.ts";
 
-/** What the token has shown of who was in touch with whom, and until when. Step 1 of "Why fencing by watchdog is safe" in internal/README.md. */
+/** What the token has shown of who was in touch with whom, and until when. Step 1 of "The lease" in internal/safety.md. */
 export class Contact {
   /** Of the installed ring, also while the next one forms. */
   ringSeq = 0;

@@ -1,4 +1,4 @@
-/** Each takes one of steps 3 to 6 out of "Why an address may move before the fencing" in internal/README.md. */
+/** Each takes a step out of "The early address" in internal/safety.md. */
 import type { Bug } from "./hunt.ts";
 
 const file = "engine/node/adapters/takeovers.ts";
@@ -6,6 +6,38 @@ const TESTS = "simulator/tests/fencing/early-address";
 const RANDOM = { init: true, independent: true, faults: 3 };
 
 export const ADDRESS_BUGS: readonly Bug[] = [
+  {
+    name: "data-start-beside-the-address",
+    step: "early address 1",
+    file: "engine/scheduler/unpack/resources.ts",
+    from: "resource.needsFencing = true;",
+    to: "resource.needsQuorum = true;",
+    test: [TESTS, "step 1"],
+  },
+  {
+    name: "start-is-not-held",
+    step: "early address 2",
+    file,
+    from: "return isUnfenced || others.some(runs(resource));",
+    to: "return isUnfenced && others.length < 0;",
+    test: [TESTS, "step 3: after"],
+  },
+  {
+    name: "deaf-node-trusts-silence",
+    step: "early address 3",
+    file,
+    from: "if (this.#hasNetwork(resource)) {",
+    to: "if (this.#hasNetwork(resource) || held) {",
+    test: [TESTS, "whose own network"],
+  },
+  {
+    name: "one-lost-answer-suffices",
+    step: "early address 3",
+    file: "engine/health/address-questions.ts",
+    from: "const UNANSWERED = 3;",
+    to: "const UNANSWERED = 1;",
+    test: ["unit/engine/health/address-questions", "lost"],
+  },
   {
     name: "answers-are-ignored",
     file: "engine/health/address-questions.ts",
@@ -17,6 +49,7 @@ export const ADDRESS_BUGS: readonly Bug[] = [
   },
   {
     name: "held-start-outlives-the-quorum",
+    step: "early address 4",
     file,
     from: 'if (isOutdated) return this.#end(resource, "declined");',
     to: "",
@@ -24,6 +57,7 @@ export const ADDRESS_BUGS: readonly Bug[] = [
   },
   {
     name: "former-copy-does-not-give-way",
+    step: "early address 5",
     file,
     from: "executor.local.disown(resource, nowMs);",
     to: "",
@@ -34,8 +68,7 @@ export const ADDRESS_BUGS: readonly Bug[] = [
     file,
     from: "health.announce(resource);",
     to: "void health;",
-    ...RANDOM,
-    kinds: ["lost-address"],
-    says: "has not announced",
+    step: "early address 6",
+    test: [TESTS, "step 6"],
   },
 ];

@@ -5,6 +5,7 @@
  */
 
 import { ADDRESS_BUGS } from "./address-bugs.ts";
+import { DATABASE_BUGS } from "./database-bugs.ts";
 import { type Bug, hunt } from "./hunt.ts";
 import { LEASE_BUGS } from "./lease-bugs.ts";
 import { OVERLAP_BUGS } from "./overlap-bugs.ts";
@@ -18,6 +19,7 @@ export const BUGS: readonly Bug[] = [
   ...WORK_BUGS,
   ...LEASE_BUGS,
   ...ADDRESS_BUGS,
+  ...DATABASE_BUGS,
   ...OVERLAP_BUGS,
   {
     name: "lease-outlasts-the-arbitrator",
@@ -569,8 +571,8 @@ if (import.meta.main) {
   const names = process.argv.slice(2);
   for (const bug of BUGS.filter(({ name }) => names.length === 0 || names.includes(name))) {
     const { found, output } = hunt(bug);
-    const first = /^seed .*/m.exec(output)?.[0] ?? output.slice(-300);
-    console.log(`${found ? "found " : "MISSED"} ${bug.name} (${bug.file}): ${first.slice(0, 200)}`);
+    const first = /^seed .*/m.exec(output)?.[0] ?? output.slice(-400).trim();
+    console.log(`${found ? "found " : "MISSED"} ${bug.name} (${bug.file}): ${first.slice(0, 300)}`);
     if (!found) process.exitCode = 1;
   }
 }

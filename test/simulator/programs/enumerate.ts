@@ -84,7 +84,7 @@ for (const sequence of isOne ? [parseSequence(positionals)] : isRandom ? sampled
     console.log(
       `failed: ${words}\n  ${[...new Set([...outcome.grave, ...outcome.violations])].slice(0, 3).join("\n  ")}`,
     );
-  if (outcome.grave.length > 0 && isRandom && values.from === undefined)
+  if (outcome.grave.length > 0 && isRandom)
     recordFailure(`bun test/simulator/programs/enumerate.ts ${words}`);
   if (outcome.violations.length > 0 && values.first) break;
   if (performance.now() - toldMs < TELL_EVERY_MS) continue;

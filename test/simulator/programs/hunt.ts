@@ -16,6 +16,10 @@ export interface Bug extends Edit {
   also?: readonly Edit[];
   /** A test looks for it instead: its file below test/, and a pattern for its name. */
   test?: readonly [file: string, name: string];
+  /** The step of an argument in internal/safety.md that it takes out, such as `lease 3`. It needs a `test`, and CI hunts it. */
+  step?: string;
+  /** The quick part of the enumeration looks for it instead, on this cluster. */
+  enumeration?: string;
   /** What the find must say; absent: anything. */
   says?: string;
   /** Runs of the ring alone look for it, of this kind (see totem.ts); absent: whole clusters do. */
@@ -49,19 +53,20 @@ const FOUND = 3;
 /** A copy of the sources with the bug in it. Throws when the sources do not have the place. */
 export function plant(bug: Bug): { folder: string; remove(): void } {
   const folder = mkdtempSync(join(tmpdir(), "muster-bug-"));
-  const forTests = bug.test
-    ? [
-        "bunfig.toml",
-        "agents",
-        "cmd",
-        "packaging/docs",
-        "test/harness",
-        "test/scenarios/cluster",
-        "test/scenarios/remote",
-        "test/unit",
-        "test/simulator/tests",
-      ]
-    : [];
+  const forTests =
+    (bug.test ?? bug.enumeration)
+      ? [
+          "bunfig.toml",
+          "agents",
+          "cmd",
+          "packaging/docs",
+          "test/harness",
+          "test/scenarios/cluster",
+          "test/scenarios/remote",
+          "test/unit",
+          "test/simulator/tests",
+        ]
+      : [];
   for (const part of ["internal", "test/simulator/programs", "test/simulator/world", ...forTests]) {
     cpSync(join(ROOT, part), join(folder, part), { recursive: true });
   }
@@ -137,11 +142,28 @@ function huntByTest(
   };
 }
 
+/** It counts as found if a sequence fails with it, and passes without it. */
+function huntByEnumeration(
+  folder: string,
+  { enumeration, says = "" }: Bug,
+): { found: boolean; output: string } {
+  const argv = [process.execPath, "test/simulator/programs/enumerate.ts"];
+  const run = Bun.spawnSync([...argv, "--quick", "--first", "--cluster", enumeration!], {
+    cwd: folder,
+  });
+  const output = `${run.stdout}${run.stderr}`;
+  const [, sequence, why = ""] = /^failed: (.*)\n(.*)/m.exec(output) ?? [];
+  if (sequence === undefined || !why.includes(says)) return { found: false, output };
+  const found = Bun.spawnSync([...argv, ...sequence.split(" ")], { cwd: ROOT }).success;
+  return { found, output: `${sequence}:${why}; ${/^\d+ sequences in \d+ s/m.exec(output)?.[0]}` };
+}
+
 /** Lets the simulator look for it; its output, which names the seed if it was found. */
 export function hunt(bug: Bug): { found: boolean; output: string } {
   const { folder, remove } = plant(bug);
   try {
     if (bug.test !== undefined) return huntByTest(folder, bug.test);
+    if (bug.enumeration !== undefined) return huntByEnumeration(folder, bug);
     const { failed, output } = play(folder, bug, ["1", String(SEED_LIMIT)]);
     if (!failed || !output.includes(bug.says ?? "")) return { found: false, output };
     const seed = /^seed (\d+)/m.exec(output)![1]!;

@@ -1,4 +1,4 @@
-/** Each takes one step out of "Why fencing by watchdog is safe" in internal/README.md, or a part of how a node empties itself. */
+/** Each takes one step out of "The lease" in internal/safety.md, or a part of how a node empties itself. */
 import type { Bug } from "./hunt.ts";
 
 const STEPS = "simulator/tests/fencing/watchdog-steps";
@@ -7,6 +7,7 @@ const LEASE = "simulator/tests/fencing/watchdog-lease";
 export const LEASE_BUGS: readonly Bug[] = [
   {
     name: "token-confirms-its-arrival",
+    step: "lease 1",
     file: "ring/totem/contact.ts",
     from: "this.confirmedAt = this.#tokenAt;",
     to: "this.confirmedAt = nowMs;",
@@ -14,6 +15,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   },
   {
     name: "lease-never-expires",
+    step: "lease 2",
     file: "engine/node/watchdog/lease.ts",
     from: "this.confirmedMs + this.lengthMs",
     to: "Infinity",
@@ -31,6 +33,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   },
   {
     name: "operation-under-way-is-no-doubt",
+    step: "lease 3",
     file: "engine/node/watchdog/emptying.ts",
     from: "executor.busy().find(bringsUp)",
     to: "executor.busy().find(() => false)",
@@ -55,6 +58,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   },
   {
     name: "wait-counts-from-before-a-merge",
+    step: "lease 4",
     file: "engine/node/watchdog/wait.ts",
     from: "Math.max(atMs - (partedMs[nodeId] ?? mergedMs), this.#quorateSinceMs)",
     to: "atMs - (partedMs[nodeId] ?? 1e9)",
@@ -62,6 +66,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   },
   {
     name: "waits-too-short",
+    step: "lease 5",
     file: "engine/node/watchdog/wait.ts",
     from: "return fromMs +",
     to: "return fromMs - 3_000 +",
@@ -69,6 +74,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   },
   {
     name: "wait-ends-in-an-unconfirmed-ring",
+    step: "lease 6",
     file: "engine/node/watchdog/wait.ts",
     from: " && lease.confirmedMs >= endMs - REPORT_VALID_MS",
     to: "",
@@ -76,6 +82,7 @@ export const LEASE_BUGS: readonly Bug[] = [
   },
   {
     name: "old-fencing-outlives-quorum",
+    step: "lease 7",
     file: "engine/node/watchdog/living-on.ts",
     from: "this.#forgetAbsentNodes();",
     to: "",
@@ -86,18 +93,32 @@ export const LEASE_BUGS: readonly Bug[] = [
     file: "engine/node/watchdog/disarmed.ts",
     from: "return !isArmed && !isDown(state);",
     to: "return false;",
-    init: true,
-    kinds: ["stopped-in-maintenance"],
-    faults: 2,
-    nodes: 2,
-    says: "counts as fenced, and runs",
+    step: "lease 8",
+    test: [LEASE, "maintenance"],
   },
   {
     name: "unheard-stop-disarms",
+    step: "lease 9",
     file: "engine/node/leaving.ts",
     from: 'mayDisarm(this.#parts) ? null : "watchdog"',
     to: "null",
     test: [LEASE, "leaves its watchdog armed"],
+  },
+  {
+    name: "engine-in-doubt-ends-cleanly",
+    file: "engine/node/leaving.ts",
+    from: 'mayDisarm(this.#parts) ? null : "watchdog"',
+    to: "null",
+    // As in 0.7.0, it then leaves the watchdog armed if its history shows a service.
+    also: [
+      {
+        file: "engine/node/watchdog/feeder.ts",
+        from: "const isEmpty = clean || ",
+        to: 'const isEmpty = (clean && !(this.isUnwell && this.#context.lease?.()?.doubt()?.endsWith("has not stopped"))) || ',
+      },
+    ],
+    enumeration: "three",
+    says: "counts as fenced, and runs",
   },
   {
     name: "half-started-node-is-awaited",

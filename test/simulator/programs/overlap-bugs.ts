@@ -1,4 +1,4 @@
-/** Each removes a tie, or a step of "Why transitions may overlap" in internal/README.md. */
+/** Each removes a tie, or a step of "Why transitions may overlap" in internal/safety.md. */
 import type { Bug } from "./hunt.ts";
 
 const TESTS = "simulator/tests/operations/independent-recovery";

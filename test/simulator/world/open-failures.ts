@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 const FILE = join(import.meta.dir, "../open-failures.txt");
 
-export function openFailures(): string[] {
+function openFailures(): string[] {
   return readFileSync(FILE, "utf8")
     .split("\n")
     .filter((line) => line !== "" && !line.startsWith("#"));

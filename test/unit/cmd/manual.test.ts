@@ -27,6 +27,7 @@ test("links and paths of sources lead somewhere", () => {
   const pages = [
     "README.md",
     "internal/README.md",
+    "internal/safety.md",
     ...files.map((name) => `packaging/docs/${name}`),
   ];
   const broken = pages.flatMap((page) =>

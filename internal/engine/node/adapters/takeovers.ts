@@ -1,6 +1,6 @@
 /**
  * An address without data does not wait for the fencing of its node, but it is never taken from a node that still
- * answers for it. The steps are those of "Why an address may move before the fencing" in internal/README.md.
+ * answers for it. The steps are those of "The early address" in internal/safety.md.
  */
 import {
   earlyAddressOf,

@@ -1,5 +1,5 @@
 /**
- * Step 8 of the argument in internal/README.md. An orderly stop disarms the watchdog,
+ * Steps 8 and 9 of the argument in internal/safety.md. An orderly stop disarms the watchdog,
  * and in maintenance the services run on. No wait fences such a node. The
  * status that says so ends with the peers' engines, so the configuration records it too, as a node attribute.
  */

@@ -50,7 +50,7 @@ interface Round {
 }
 
 /**
- * Step 3 of the argument in internal/README.md. A node that does not hold its lease has all its services
+ * Step 3 of the argument in internal/safety.md. A node that does not hold its lease has all its services
  * stopped, and then looks whether they are gone. Only what it has seen since then makes it empty.
  */
 export class Emptying {

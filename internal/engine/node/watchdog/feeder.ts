@@ -115,7 +115,7 @@ export class Watchdog {
     if (this.#watcher === undefined) this.#context.emit({ type: "panic" });
   }
 
-  /** With a lease, this is step 3 of the argument in internal/README.md. */
+  /** With a lease, this is step 3 of the argument in internal/safety.md. */
   get isUnwell(): boolean {
     if (!this.#strict) return false;
     const lease = this.#context.lease?.();

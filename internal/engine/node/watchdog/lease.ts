@@ -13,8 +13,7 @@ const ANSWER_MS = 2_000;
 const STEPS_UP = ["start", "promote", "migrate_from"];
 
 /**
- * For how long this node is entitled to run services. The steps are those of "Why fencing by
- * watchdog is safe" in internal/README.md.
+ * For how long this node is entitled to run services. The steps are those of "The lease" in internal/safety.md.
  */
 export class Lease {
   /** The last moment at which this node's ring is known to have had all its members, and quorum. */

@@ -1,7 +1,7 @@
 /**
  * A node that has emptied itself lives on where it would otherwise have been reset. From the moment of that
  * reset, it must look like one that has booted, to its peers and to their agents. This is step 7 of the
- * argument in internal/README.md, and all that such a node forgets is in this file.
+ * argument in internal/safety.md, and all that such a node forgets is in this file.
  */
 import { assert } from "../../../foundations/base/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";

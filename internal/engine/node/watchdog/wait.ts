@@ -21,7 +21,7 @@ interface Terms {
 
 /**
  * When another node is empty or reset for certain. The steps are those of the argument in
- * internal/README.md. Maps are by node id.
+ * internal/safety.md. Maps are by node id.
  */
 export class ResetWaits {
   readonly #parts: Parts;

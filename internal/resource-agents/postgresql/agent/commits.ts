@@ -1,4 +1,4 @@
-/** For which standbys the primary's commits wait, and what the record says of that: the steps of `holders.ts` and `alone.ts`. */
+/** For which standbys the primary's commits wait, and what the record says of that: the steps of `holders.ts` and of "The PostgreSQL pair" in internal/safety.md. */
 import { alone, areAllTold, believed, hasStandby } from "../alone.ts";
 import { acknowledgers, mayNarrow, narrowed, type Standby, widened } from "../holders.ts";
 import type { Promotion } from "../record.ts";

@@ -1,4 +1,4 @@
-/** "Why an address may move before the fencing" in internal/README.md, and what that must not disturb. */
+/** "The early address" in internal/safety.md, and what that must not disturb. */
 import { expect, setDefaultTimeout, test } from "bun:test";
 import { schedule } from "../../../../internal/engine/scheduler/mod.ts";
 import { explainResource } from "../../../../internal/reports/explain/mod.ts";
@@ -59,6 +59,23 @@ test.each([
     [`unplug ${home}`, `isolate ${home}`],
   ])
     expect(siteOf({ nodes, home }).awayS(...lines)).toBeWithin(6.5, 8.5);
+});
+
+test("step 1: a service with data still waits for the fencing", () => {
+  const { site, cluster } = siteOf({ home: "node1" });
+  expect(site.holder).toBe("node1");
+  site.strike("power-off node1");
+  cluster.run(12_000);
+  expect(["front1", "app"].map((id) => cluster.world.where(id))).toEqual([["node2"], []]);
+});
+
+test("step 3: a node whose own network check fails does not take silence for an answer", () => {
+  const { site, cluster, operations } = siteOf({ nodes: 2 });
+  site.strike("cut-clients node1");
+  cluster.run(10_000);
+  site.strike("pause-ring node2");
+  cluster.runUntil(() => operations.includes("start node1"), 60_000);
+  expect([site.resets, operations]).toEqual([["node2"], ["start node1"]]);
 });
 
 test.each(["isolate node2", "pause-ring node2"])(

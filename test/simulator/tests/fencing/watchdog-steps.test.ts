@@ -1,5 +1,5 @@
 /**
- * For each step of "Why fencing by watchdog is safe" in internal/README.md, a story in which only that step keeps a
+ * For each step of "The lease" in internal/safety.md, a story in which only that step keeps a
  * service from running twice. Those of steps 7 and 8 are in watchdog-lease.test.ts. test/simulator/programs/lease-bugs.ts takes each step away.
  */
 import { expect, setDefaultTimeout, test } from "bun:test";

@@ -128,6 +128,19 @@ test("an old copy of the configuration does not make a standby that is behind fi
   await expectWait(world, primary, standby);
 });
 
+test("nor does an old copy of the configuration do that for one that is catching up", async () => {
+  const [world, primary, standby] = await pair();
+  const old = primary.configuration.values.get("db-last-promotion")!;
+  const server = Object.assign(standby.server!, { isDeaf: true });
+  await world.pass(22_000);
+  Object.assign(server, { isDeaf: false, isSlow: true });
+  primary.configure("db-last-promotion", old);
+  await world.pass(12_000);
+  primary.powerOff();
+  server.isSlow = false;
+  await expectWait(world, primary, standby);
+});
+
 test("the record says sync only once commits are seen to wait again", async () => {
   const [world, primary, standby] = await pair();
   standby.isBlocked = true;

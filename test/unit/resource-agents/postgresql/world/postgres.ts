@@ -86,6 +86,8 @@ export class Postgres {
   replay: Replay["state"] = "running";
   /** Its receiver hangs. */
   isDeaf = false;
+  /** It receives only as much as the client writes, so it does not catch up. */
+  isSlow = false;
   /** Its receiver ends and returns all the time, as on a full disk. */
   reconnects = false;
   /** Until it is free, commits wait or not as they did before. */
@@ -159,7 +161,9 @@ export class Postgres {
   receive({ data: from }: Postgres): void {
     const { data } = this;
     this.#hasReceived ||= from.log.length > data.log.length;
-    data.log.push(...from.log.slice(data.log.length));
+    data.log.push(
+      ...from.log.slice(data.log.length, this.isSlow ? data.log.length + 1 : undefined),
+    );
     data.limits = from.limits;
     const slot = this.setting("primary_slot_name");
     if (from.slots.has(slot)) from.slots.set(slot, data.log.length);
