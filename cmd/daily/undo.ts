@@ -8,6 +8,7 @@ import {
   undoOrder,
 } from "../../internal/administration/daily/mod.ts";
 import {
+  discardedConfiguration,
   localText,
   type PcsEnvironment,
   predictionText,
@@ -27,11 +28,14 @@ import {
 import {
   changeSummary,
   isPassing,
+  lossOf,
   type SavedVersion,
   type Undoable,
   undoableChanges,
 } from "../../internal/foundations/changes/mod.ts";
+import { DISCARDED_ATTRIBUTE, discardedIn } from "../../internal/foundations/cib/mod.ts";
 import type { Element } from "../../internal/foundations/xml/mod.ts";
+import { callEngine } from "../../internal/host/clients/mod.ts";
 import {
   clusterNow,
   DECLARED,
@@ -57,7 +61,8 @@ export const main = ownCommand({
       about: `Lists the last changes of the configuration, and takes back the newest, or the one with that number. It
 shows what the cluster would do, and asks first. Later changes stay, and so does what agents have written. A deleted
 service comes back running, and a new one is stopped before it is deleted; with --yes, that needs the number. An undo is
-a change too, so a second one takes it back. Moves and restarts leave nothing in the configuration, so they are not listed.`,
+a change too, so a second one takes it back. Moves and restarts leave nothing in the configuration, so they are not listed.
+In place of a number, give the name of a discarded configuration from 'muster status' to bring its changes back.`,
       options: UNDO_OPTIONS,
       async result(z) {
         const text = z.string();
@@ -118,6 +123,7 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
   const versions = await lastVersions(env, cib);
   const all = undoableChanges(versions);
   const [asked] = given._;
+  if (asked?.startsWith("discarded-")) return bringBack(env, cib, asked, given);
   const chosen = asked === undefined ? all.at(-1) : all.find(({ number }) => `${number}` === asked);
   const shown =
     asked === undefined ? all.slice(-MOST_SHOWN) : all.filter((each) => each === chosen);
@@ -143,9 +149,49 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
       throw new NotStarted(`${note}, and 'muster undo ${number}' takes back the change before it`);
     out(`\nNote: ${note}.\n`);
   }
+  out(`\nTaking back change ${number}:\n`);
+  return takeBackChange(chosen, all.slice(all.indexOf(chosen) + 1), given, isBlind);
+}
+
+/** Repeats the changes that a discarded configuration had, and leaves those of the winner alone. */
+async function bringBack(
+  env: PcsEnvironment,
+  live: Element,
+  checkpoint: string,
+  given: Given<typeof UNDO_OPTIONS>,
+): Promise<number> {
+  const keepers = discardedIn(live).filter((each) => each.checkpoint === checkpoint);
+  const discarded = await discardedConfiguration(env, checkpoint);
+  if (discarded === null)
+    throw new NotStarted(
+      `this node does not keep ${checkpoint}; ${keepers[0] ? `run this command on ${keepers[0].node}` : "'pcs config checkpoint' lists what it has"}`,
+    );
+  const saved = await savedConfigurations(env);
+  const since = keepers.find(({ commonEpoch }) => commonEpoch !== null)?.commonEpoch ?? -1;
+  // The oldest version with that number is this side's own; a later one may have come from the winner.
+  const common = (saved.ok ? saved.value : []).find(({ cib }) => numberOf(cib) === since)?.cib;
+  if (common === undefined)
+    out(
+      "Note: The version from which the two sides have parted is not known, so this also takes back the other side's changes.\n",
+    );
+  addToResult({ changes: [] });
+  out(`Bringing back the changes of ${checkpoint}:\n`);
+  const code = await takeBackChange(lossOf(discarded, common ?? live), [], given, false);
+  for (const { node } of code === 0 && !given["dry-run"] ? keepers : [])
+    await callEngine("attributeUpdate", { name: DISCARDED_ATTRIBUTE, node, value: null });
+  return code;
+}
+
+function takeBackChange(
+  chosen: Undoable,
+  later: Undoable[],
+  given: Given<typeof UNDO_OPTIONS>,
+  isBlind: boolean,
+): Promise<number> {
+  const { number } = chosen;
   let unfenced: string[] = [];
   const plan = (now: Snapshot): Order => {
-    const order = undoOrder(now, chosen, all.slice(all.indexOf(chosen) + 1), given.force === true);
+    const order = undoOrder(now, chosen, later, given.force === true);
     if (isBlind && order.deletes?.length)
       throw new NotStarted(
         `not started: taking back change ${number} deletes ${order.deletes.join(", ")}; if you mean that, run 'muster undo ${number} --yes'`,
@@ -155,7 +201,6 @@ async function undo(given: Given<typeof UNDO_OPTIONS>): Promise<number> {
     unfenced = given["drop-fencing"] ? [] : unfencedNodes(now.cib, undone, now.time);
     return order;
   };
-  out(`\nTaking back change ${number}:\n`);
   for (const edit of changeSummary(chosen.after, chosen.before)) print(`  ${edit}`);
   out("\n");
   const agree = ({ prediction }: Preview): boolean => {

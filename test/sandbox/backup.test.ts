@@ -51,3 +51,19 @@ test.skipIf(!hasBzip2).each(["cat", "gzip"])("a backup packed again by %s is res
     bzip2 -dc saved.tar.bz2 | ${pack} | pcs config restore --local; cat var/lib/pcsd/*`);
   expect(said).toBe("permissions\n");
 });
+
+test.skipIf(!hasBzip2)("a blank machine gets the watchdog's settings, under its own name", () => {
+  const said =
+    toolShell(`mkdir -p etc/{corosync,default} var/lib/pacemaker/cib; cp cib.xml var/lib/pacemaker/cib
+    echo "nodelist {
+      node {
+        name: $(uname -n)
+        ring0_addr: 192.0.2.1
+        nodeid: 1
+      }
+    }" >etc/corosync/corosync.conf
+    printf 'SBD_WATCHDOG_DEV=/dev/watchdog1\\nSBD_OPTS="-n another"\\n' >etc/default/sbd
+    pcs config backup saved; rm -r etc var; pcs config restore --local saved.tar.bz2
+    grep -c -e /dev/watchdog1 -e "-n $(uname -n)" etc/default/sbd`);
+  expect(said).toBe("2\n");
+});

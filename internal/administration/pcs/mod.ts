@@ -23,7 +23,7 @@ export { authfileOf, BOOTH_FOLDER, isBoothFileName, parseBoothConf } from "./boo
 export { hardness, scoreValue, timeInterval } from "./checks/mod.ts";
 export { exportAttributes, primaryRole } from "./cib/attributes.ts";
 export { checkId, IdProvider, type IdSource } from "./cib/ids.ts";
-export { savedConfigurations } from "./config/checkpoint.ts";
+export { discardedConfiguration, savedConfigurations } from "./config/checkpoint.ts";
 export { runOnCopy } from "./dry-run/on-copy.ts";
 export type { Prediction } from "./dry-run/predict.ts";
 export { predict, predictionText } from "./dry-run/predict.ts";

@@ -8,6 +8,7 @@ import {
   JOB_RECORD,
   type Job,
   LEASE_MS,
+  LONGEST_LEASE_MS,
   leaseUntil,
   otherJob,
   sameElement,
@@ -16,14 +17,15 @@ import { english } from "../../foundations/messages/mod.ts";
 import { Element } from "../../foundations/xml/mod.ts";
 import type { Clock } from "./until.ts";
 
-const LONGEST_LEASE_MS = 300_000;
-
 /** The process that runs a job. */
 export interface Runner extends Clock {
   user: string;
   node: string;
   pid: number;
+  /** By the DC's clock, which judges the leases. */
   nowMs(): number;
+  /** Learns how that clock differs from this machine's, since the DC can change. */
+  readClock?(): Promise<void>;
   /** Repeats `task` in the background, until the function that it returns is called. */
   every(ms: number, task: () => Promise<unknown>): () => void;
   isInterrupted(): boolean;
@@ -68,7 +70,7 @@ export async function withLock<T>(
   let leased: (cib: Element) => Element[] = () => [];
   let last = Promise.resolve<Result<null>>(ok(null));
   const edit: Lock["edit"] = (change) => {
-    const done = last.then(() => amend(store, change));
+    const done = last.then(() => runner.readClock?.()).then(() => amend(store, change));
     // A change that throws must not keep the later ones from being made.
     last = done.catch(() => ok(null));
     return done;
@@ -87,6 +89,7 @@ export async function withLock<T>(
     return other && english(other);
   };
   // A record that is bound to lose would disturb the holder's next step.
+  await runner.readClock?.();
   const refusal = await whyNot();
   if (refusal !== null) return err(refusal);
   const signed = await edit(sign);

@@ -5,7 +5,7 @@ import { unpackStatus } from "../../engine/scheduler/mod.ts";
 import { ExitCode, err, type LocalTime, ok, type Result } from "../../foundations/base/mod.ts";
 import { upgradeCib } from "../../foundations/cib/mod.ts";
 import { type Element, parseXml } from "../../foundations/xml/mod.ts";
-import { callEngine } from "../../host/clients/mod.ts";
+import { callEngine, dcNowMs, noteDcTime } from "../../host/clients/mod.ts";
 import { localOffset, Paths, underRoot } from "../../host/os/mod.ts";
 import {
   type Absence,
@@ -19,14 +19,16 @@ import {
   withDueStarts,
   withNodeNames,
 } from "../../reports/status/mod.ts";
+import { readMachine } from "./machine.ts";
 import { callerIsReadOnly } from "./read-access.ts";
 import { askForRing, PATIENCE_MS } from "./ring.ts";
 import { savedFindings } from "./saved-check.ts";
 
 export const PATIENT = { timeoutMs: PATIENCE_MS };
 
+/** The DC decides by its own clock, so forecasts and findings go by that too. */
 export function now(): LocalTime {
-  const nowMs = Date.now();
+  const nowMs = dcNowMs();
   return { nowMs, localOffset: localOffset(Math.floor(nowMs / 1000)) };
 }
 
@@ -69,8 +71,16 @@ export async function readOverview(known?: Facts): Promise<Overview> {
   if (!info.ok) {
     const self = ring?.members.find(({ nodeId }) => nodeId === ring.nodeId)?.name;
     const facts = noFacts(absenceOf(info.error), self ?? known?.seenFrom ?? hostname());
-    return judge({ ...facts, ...ownTurn(facts), ring, quorate: ring?.quorate ?? false });
+    const machine = facts.engine === "stopped" ? await readMachine(facts.seenFrom, true) : {};
+    return judge({
+      ...facts,
+      ...ownTurn(facts),
+      ...machine,
+      ring,
+      quorate: ring?.quorate ?? false,
+    });
   }
+  noteDcTime(info.value);
   const { nodeName, clusterName: name, cibVersion, dc, quorate, unsaved, partialView } = info.value;
   // The engine hears of nothing while its ring stands still, not even that the others have taken over.
   if (!asked.ok && asked.error === "silent") return judge({ ...noFacts("silent", nodeName), name });
@@ -97,6 +107,7 @@ export async function readOverview(known?: Facts): Promise<Overview> {
     unsavedElsewhere: info.value.unsavedElsewhere,
     undelivered: info.value.undelivered,
     ring: named,
+    machine: quorate ? undefined : (await readMachine(nodeName, false)).machine,
     fencing,
   };
   return partialView ? judgePartialView(current) : judge(current, savedFindings(current));

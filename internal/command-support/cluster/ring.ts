@@ -34,6 +34,7 @@ export async function askForRing(): Promise<Result<Ring, "silent" | "unavailable
     nodeId,
     quorate,
     flags,
+    ...(quorum.value.isAlone && { isAlone: true }),
     votes: { expected: expectedVotes, highestExpected, total: totalVotes, needed: neededVotes },
     members: membersOf(quorum.value),
     ...deviceOf(quorum.value),

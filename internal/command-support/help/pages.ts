@@ -1,5 +1,6 @@
 import alerts from "../../../packaging/docs/alerts.md" with { type: "text" };
 import api from "../../../packaging/docs/api.md" with { type: "text" };
+import badNight from "../../../packaging/docs/bad-night.md" with { type: "text" };
 import booth from "../../../packaging/docs/booth.md" with { type: "text" };
 import check from "../../../packaging/docs/check.md" with { type: "text" };
 import clusterOptions from "../../../packaging/docs/cluster-options.md" with { type: "text" };
@@ -64,6 +65,7 @@ export const GUIDES: Record<string, string> = {
   operate,
   status,
   troubleshooting,
+  "bad-night": badNight,
   check,
   "dry-run": dryRun,
   incident,

@@ -10,6 +10,8 @@ export interface Silence {
   cause: Exclude<Survey["silent"][number]["cause"], "slow">;
   reason: string;
   timedOut?: boolean;
+  /** This node has a token for it, which it no longer accepts. */
+  hasRefusedToken?: boolean;
 }
 
 const ROUTES = {
@@ -77,6 +79,7 @@ async function throughPcsd(
     cause: isRefused ? "unauthorized" : "unreachable",
     reason: answer.message,
     timedOut,
+    ...(answer.layer === "authentication" && { hasRefusedToken: true }),
   });
 }
 

@@ -1,5 +1,6 @@
 import { hostname, userInfo } from "node:os";
 import type { Clock, Runner } from "../../administration/work/mod.ts";
+import { askDcTime, dcNowMs } from "../../host/clients/mod.ts";
 import { accountOf, givenMachineName, namedCaller } from "../../host/os/mod.ts";
 import { endBySignal } from "./io.ts";
 
@@ -11,7 +12,8 @@ export function thisRunner(isInterrupted: () => boolean): Runner {
     user: (namedCaller() ?? accountOf(userInfo().uid))?.user ?? "",
     node: givenMachineName() ?? hostname(),
     pid: process.pid,
-    nowMs: Date.now,
+    nowMs: dcNowMs,
+    readClock: askDcTime,
     isInterrupted,
     every(ms, task) {
       let running: Promise<unknown> | null = null;

@@ -520,7 +520,7 @@ export class Fencer {
   #spare(target: string): void {
     this.#queue.spare(target);
     for (const operation of this.#operations.values()) {
-      if (operation.request.target === target) operation.spare();
+      if (operation.request.target === target) operation.confirmed();
     }
   }
 

@@ -160,6 +160,14 @@ export class Operation {
     this.#spared = true;
   }
 
+  /** Somebody has confirmed that the target is off, so no watchdog has to be waited for. */
+  confirmed(): void {
+    this.spare();
+    if (this.#over || this.#steps[0]?.watchdog !== true) return;
+    this.#context.clearTimer(this.#timer("watchdog"));
+    this.#watchdogExpired();
+  }
+
   /** A node that is back feeds its watchdog again: waiting would prove nothing. */
   #callOff(since = `${this.request.target} has rejoined the cluster`): void {
     const reason = `the fencing was cancelled, because ${since}`;

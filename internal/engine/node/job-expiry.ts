@@ -6,6 +6,7 @@ import {
   jobOfBan,
   jobRecordsIn,
   LEASE_MS,
+  LONGEST_LEASE_MS,
   leaseEndMs,
   leaseUntil,
   readJobBan,
@@ -33,6 +34,12 @@ export function expireJobs(parts: Parts): void {
   const { changes, cib, leadership, nowMs } = parts;
   watchJobs(parts);
   if (!isInCharge(parts)) return;
+  // Another clock has dated these: that of an earlier DC, or this one's before it was set back.
+  for (const each of leasedIn(cib)) {
+    if (leaseEndMs(each) <= nowMs + LONGEST_LEASE_MS + CHECK_MS) continue;
+    const input = leaseUntil(nowMs + LEASE_MS, each.clone());
+    changes.own("client", [{ operation: "replace", scope: "all", input }], null, null);
+  }
   const isRecent = jobRecordsIn(cib).some((each) => nowMs < leaseEndMs(each) + LONGEST_MOVE_MS);
   const moves = jobBansIn(cib).filter(
     (ban) => isRecent && leaseEndMs(ban) > nowMs && (isOfDrill(ban) || readJobBan(ban).promoted),

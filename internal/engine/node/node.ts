@@ -179,6 +179,7 @@ export class Node {
   #onClockStepped(): void {
     const { cib, effects, group } = this.#parts;
     effects.record({ kind: "clock-stepped" });
+    this.#parts.dcClock.stepped();
     effects.toController({ type: "timer", id: "recheck" });
     if (group.synced) effects.toFencer({ type: "cib", cib });
   }

@@ -11,6 +11,7 @@ import { Takeovers } from "./adapters/takeovers.ts";
 import { Alerts } from "./alerts/alerts.ts";
 import { IncidentAlerts } from "./alerts/incidents.ts";
 import { Complaints } from "./complaints.ts";
+import { DcClock } from "./dc-clock.ts";
 import { DiskTrouble } from "./disk-trouble.ts";
 import { Effects } from "./effects.ts";
 import { Changes } from "./group/changes.ts";
@@ -75,6 +76,7 @@ export class Parts {
   readonly emptying = new Emptying(this);
   readonly leftRunningMarks = new LeftRunningMarks(this);
   readonly resetWaits = new ResetWaits(this);
+  readonly dcClock = new DcClock(this);
   readonly lastVotes = new LastVotes(this);
   readonly diskTrouble = new DiskTrouble(this);
   readonly sbdAttribute = new SbdAttribute(this);

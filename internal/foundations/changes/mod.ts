@@ -1,6 +1,7 @@
 export { changeSummary } from "./summary.ts";
 export {
   isPassing,
+  lossOf,
   type SavedVersion,
   takeBack,
   type Undoable,

@@ -8,6 +8,7 @@ import {
   guardsData,
   isApplyStop,
   isMeasured,
+  isWithheldPromotion,
   jobBansIn,
   jobOfBan,
   sameElement,
@@ -59,6 +60,13 @@ export function undoableChanges(versions: readonly SavedVersion[]): Undoable[] {
     ];
     return { number, first: earlier + 1, before, after, atMs, guards: guardsIn(versions[at]!.cib) };
   });
+}
+
+/** The loss of a discarded copy's changes, as a change that can be taken back. `common` is the version from which that copy has parted. */
+export function lossOf(discarded: Element, common: Element): Undoable {
+  const number = Number(discarded.get("epoch"));
+  const [before, after] = [settingsOnly(discarded), settingsOnly(common)];
+  return { number, first: number, before, after, atMs: 0, guards: guardsIn(discarded) };
 }
 
 /** Whether a command wrote this version only as a step: the constraint of a move, or the stop of a restart or deletion. */
@@ -154,7 +162,11 @@ function isEmptyHolder(element: Element): boolean {
 
 function isOfProgram(element: Element): boolean {
   if (element.name === "rsc_location")
-    return writerOf("constraint", element.id) !== null || jobOfBan(element) !== null;
+    return (
+      writerOf("constraint", element.id) !== null ||
+      jobOfBan(element) !== null ||
+      isWithheldPromotion(element)
+    );
   if (element.name !== "nvpair") return isApplyStop(element);
   const name = element.get("name") ?? "";
   if (element.parent!.name === "utilization") return isMeasured(element.parent!.parent!, name);

@@ -3,6 +3,8 @@ import type { Element } from "../xml/mod.ts";
 import { formatDate, fromEpoch, parseDate, toEpoch } from "./dates/mod.ts";
 
 export const LEASE_MS = 30_000;
+/** A job on an overloaded node lengthens its leases up to this. */
+export const LONGEST_LEASE_MS = 300_000;
 
 function dated(element: Element): Element {
   return element.first("rule")?.first("date_expression") ?? element;

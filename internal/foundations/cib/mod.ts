@@ -44,7 +44,7 @@ export {
   ownerOf,
 } from "./jobs.ts";
 export { type KnownAgent, knownAgent, knownFamily, knownUnit } from "./known-agents.ts";
-export { LEASE_MS, leaseEndMs, leaseUntil } from "./lease.ts";
+export { LEASE_MS, LONGEST_LEASE_MS, leaseEndMs, leaseUntil } from "./lease.ts";
 export { longParameters, mayHoldTooLong, refuseLongParameters } from "./long-parameters.ts";
 export { memberRuleInput } from "./member-rules.ts";
 export * from "./mistakes/mod.ts";
@@ -56,6 +56,8 @@ export {
   activeBeforeHistoryLoss,
   callIdOf,
   DISCARDED_ATTRIBUTE,
+  DISCARDED_DETAILS,
+  discardedIn,
   historiesOf,
   isEmptied,
   isLastOperation,
@@ -79,6 +81,7 @@ export {
 } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";
+export { isPassingChange } from "./passing.ts";
 export { patchCib } from "./patch.ts";
 export { type Place, placesOf } from "./places.ts";
 export {
@@ -106,3 +109,4 @@ export { isSection } from "./sections.ts";
 export { type Service, serviceNamed, servicesOf } from "./services.ts";
 export * from "./upgrade/mod.ts";
 export { type CibVersion, cibVersion, compareVersions, formatVersion } from "./version.ts";
+export { isWithheldPromotion, withheldPromotionsIn, withholdPromotion } from "./withheld.ts";

@@ -118,3 +118,31 @@ export function isEmptied(state: Element, guest: boolean): boolean {
 
 /** A transient attribute of a node whose changes were discarded when it joined. Its value names the checkpoint. */
 export const DISCARDED_ATTRIBUTE = "#discarded-changes";
+/** Beside it: the last epoch that both copies had in common, a space, and in words what the discarded one has instead. */
+export const DISCARDED_DETAILS = "#discarded-details";
+
+export interface Discarded {
+  node: string;
+  checkpoint: string;
+  /** Null, and no edits, from a node of an older release. */
+  commonEpoch: number | null;
+  edits: string;
+}
+
+/** The nodes whose own changes of the configuration were discarded when they joined. */
+export function discardedIn(cib: Element): Discarded[] {
+  return statesOf(cib).flatMap((state) => {
+    const read = (name: string): string =>
+      transientPairsOf(state)
+        .find((pair) => pair.get("name") === name)
+        ?.get("value") ?? "";
+    const [checkpoint, [epoch, ...words]] = [
+      read(DISCARDED_ATTRIBUTE),
+      read(DISCARDED_DETAILS).split(" "),
+    ];
+    const node = state.get("uname") ?? state.id;
+    return checkpoint
+      ? { node, checkpoint, commonEpoch: epoch ? Number(epoch) : null, edits: words.join(" ") }
+      : [];
+  });
+}

@@ -1,3 +1,4 @@
+import { CHINESE_BAD_NIGHT } from "./chinese-bad-night.ts";
 import { CHINESE_EDITS } from "./chinese-edits.ts";
 import { CHINESE_EXPLANATIONS } from "./chinese-explanations.ts";
 import { CHINESE_FINDINGS } from "./chinese-findings.ts";
@@ -13,6 +14,7 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_EDITS,
   ...CHINESE_HEALTH,
   ...CHINESE_REPLICATION,
+  ...CHINESE_BAD_NIGHT,
   ...CHINESE_FORECASTS,
   ...CHINESE_WORK,
   ...CHINESE_EXPLANATIONS,

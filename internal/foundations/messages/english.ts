@@ -1,3 +1,4 @@
+import { ENGLISH_BAD_NIGHT } from "./english-bad-night.ts";
 import { ENGLISH_EDITS } from "./english-edits.ts";
 import { ENGLISH_EXPLANATIONS } from "./english-explanations.ts";
 import { ENGLISH_FINDINGS } from "./english-findings.ts";
@@ -12,6 +13,7 @@ export const ENGLISH = {
   ...ENGLISH_EDITS,
   ...ENGLISH_HEALTH,
   ...ENGLISH_REPLICATION,
+  ...ENGLISH_BAD_NIGHT,
   ...ENGLISH_FORECASTS,
   ...ENGLISH_WORK,
   ...ENGLISH_EXPLANATIONS,

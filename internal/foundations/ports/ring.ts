@@ -21,6 +21,8 @@ export interface RingQuorum {
   expectedVotes: number;
   totalVotes: number;
   neededVotes: number;
+  /** All other nodes were declared to be off, and none has been heard since. */
+  isAlone?: true;
 }
 
 /** A member from which this node's ring has not heard for a while, but which it still waits for. */

@@ -3,6 +3,7 @@ export const CHINESE_SERVICES = {
   Services: "服务",
   "No services": "没有服务",
   "Find a service": "查找服务",
+  "the other nodes cannot be seen": "看不到其他节点",
   "{0} of {1} services serve": "{1} 个服务中有 {0} 个在提供服务",
   serves: "服务中",
   "is down": "已中断",

@@ -84,7 +84,9 @@ export function counts(overview: Overview): string[] {
   const wanted = overview.services.filter(({ state }) => state !== "stopped");
   const serving = wanted.filter(({ state }) => state === "running");
   return [
-    t("{0} of {1} services serve", serving.length, wanted.length),
+    overview.quorate || serving.length > 0
+      ? t("{0} of {1} services serve", serving.length, wanted.length)
+      : t("the other nodes cannot be seen"),
     t("{0} of {1} nodes online", ...nodes),
     t(overview.quorate ? "has quorum" : "no quorum"),
   ];

@@ -130,7 +130,9 @@ function recentLines({ recent = [] }: Overview, { rows, localOffset }: Screen): 
   ];
 }
 
-function serviceCount({ services }: Overview): string {
+function serviceCount({ services, quorate }: Overview): string {
+  if (!quorate && services.every(({ state }) => state !== "running"))
+    return "no service runs here, and the other nodes cannot be seen";
   const wanted = services.filter(({ state }) => state !== "stopped");
   const serving = wanted.filter(({ state }) => state === "running");
   return `${serving.length} of ${wanted.length} services serve`;

@@ -1,4 +1,6 @@
 /** How commands talk to the engine and the ring on this machine. */
+
+export { askDcTime, dcNowMs, noteDcTime } from "./dc-time.ts";
 export { callEngine, shutOut, watchEngine } from "./local-client.ts";
 export type {
   CmapEntry,

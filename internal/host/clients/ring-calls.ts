@@ -19,6 +19,7 @@ interface RingCalls {
   "cmap-set": [CmapEntry, null];
   "cmap-delete": [{ key: string }, null];
   "cmap-clear": [{ what?: string | undefined }, null];
+  "go-on-alone": [None, null];
   "expected-votes": [{ votes: number }, null];
   votes: [{ nodeId: number; votes: number }, null];
   "cancel-wait-for-all": [None, null];

@@ -66,6 +66,13 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     daemon.run(() => daemon.member.quorum.cancelWaitForAll());
     return null;
   },
+  "go-on-alone": async (daemon) => {
+    const refusal = await new Promise<string | null>((done) =>
+      daemon.run(() => daemon.member.alone.begin(done)),
+    );
+    if (refusal !== null) throw new Refusal(refusal);
+    return null;
+  },
   "device-register": (daemon, _, client) => daemon.device.register(client),
   "device-poll": (daemon, poll, client) => {
     daemon.device.poll(client, poll);

@@ -14,6 +14,7 @@ import { FrameKind, jsonFrame } from "../clients/mod.ts";
 import { notifySupervisor } from "../daemon/mod.ts";
 import { Paths, underRoot } from "../os/mod.ts";
 import { type Admitted, readAdmitted, withAdmittingKeys } from "./admitted.ts";
+import { AloneFile } from "./alone-file.ts";
 import { type Client, ClientServer, membershipFrame, messageHead } from "./clients.ts";
 import { rereadFile } from "./config.ts";
 import { answer } from "./control.ts";
@@ -74,6 +75,7 @@ export class RingDaemon {
   readonly #cut = new CutList();
   readonly #seqFile: RingSeqFile;
   readonly #tracked: TrackedVotes;
+  readonly #aloneFile: AloneFile;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #timerDue = Infinity;
   #loop: Uint8Array[] = [];
@@ -89,7 +91,12 @@ export class RingDaemon {
     this.#seqFile = new RingSeqFile(underRoot(config.settings.stateDir), me, (text) =>
       log.write("error", "TOTEM", text),
     );
-    this.member = new Member({ config, ringSeq: this.#seqFile.next() }, this.#ports());
+    this.#aloneFile = new AloneFile(
+      underRoot(config.settings.stateDir),
+      config.settings.clusterName,
+    );
+    const kept = { ringSeq: this.#seqFile.next(), isAlone: this.#aloneFile.exists };
+    this.member = new Member({ config, ...kept }, this.#ports());
     this.#tracked = new TrackedVotes(underRoot(config.settings.stateDir), (text) =>
       log.write("warning", "VOTEQ", text),
     );
@@ -111,6 +118,10 @@ export class RingDaemon {
       readFile: async (done) => {
         const file = await rereadFile(this.config.path).catch((error) => err(String(error)));
         if (!this.#stopping) this.run(() => done(file));
+      },
+      recordAlone: async (isAlone, done) => {
+        const failure = await this.#aloneFile.set(isAlone);
+        if (!this.#stopping) this.run((now) => done(failure, now));
       },
       // Not within the step that delivers it: the token and our clients' messages go out first.
       end: (why) =>
@@ -248,7 +259,7 @@ export class RingDaemon {
     if (this.#stopping) return;
     this.run((now) => {
       this.lateness.packet(packet, now, this.member.stack.totem.flowing);
-      this.member.stack.totem.packet(packet, now);
+      this.member.packet(packet, now);
     });
   }
 

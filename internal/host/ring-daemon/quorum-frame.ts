@@ -10,6 +10,7 @@ function toWireQuorum(status: QuorumStatus) {
     expectedVotes: status.expectedVotes,
     totalVotes: status.totalVotes,
     neededVotes: status.neededVotes,
+    isAlone: status.isAlone,
   };
 }
 

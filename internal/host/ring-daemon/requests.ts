@@ -34,6 +34,7 @@ export const RING_REQUESTS = {
   "expected-votes": request("manage", { votes: z.uint32() }),
   votes: request("manage", { nodeId: z.uint32(), votes: z.uint32() }),
   "cancel-wait-for-all": request("manage", {}),
+  "go-on-alone": request("manage", {}),
   "device-register": request("manage", {}),
   "device-poll": request("manage", {
     ring: z.object({ rep: z.uint32(), seq: z.number() }),

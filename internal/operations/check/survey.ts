@@ -58,13 +58,13 @@ export async function surveyOf(
 /** A node's engine has a higher priority than its pcsd, and answers by way of the ring. */
 async function silenceOf(
   node: string,
-  { cause, reason, timedOut }: Silence,
+  { timedOut, ...silence }: Silence,
 ): Promise<Survey["silent"][number]> {
   const status = timedOut
     ? await callEngine("controllerStatus", { node }, { timeoutMs: OFFLINE_MS })
     : null;
   const loadPerCore = (status?.ok && status.value.loadPerCore) || 0;
   return loadPerCore > BUSY_LOAD
-    ? { node, cause: "slow", reason, loadPerCore }
-    : { node, cause, reason };
+    ? { node, cause: "slow", reason: silence.reason, loadPerCore }
+    : { node, ...silence };
 }

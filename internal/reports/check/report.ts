@@ -141,6 +141,8 @@ export interface Survey {
     node: string;
     /** `slow`: no answer came in time, and the node's engine says that its processors are overloaded. */
     cause: "unauthorized" | "unreachable" | "older" | "slow";
+    /** This node has a token for it, which it no longer accepts. */
+    hasRefusedToken?: boolean;
     reason: string;
     /** Of a slow node. */
     loadPerCore?: number;

@@ -2,12 +2,15 @@ import { livesOnDisks } from "../../engine/fencer/mod.ts";
 import { type Node, type WorkingSet, wouldFence } from "../../engine/scheduler/mod.ts";
 import { isTrue } from "../../foundations/base/mod.ts";
 import {
+  discardedIn,
   evaluateDate,
+  isWithheldPromotion,
   jobOfBan,
   jobsIn,
   rollingValue,
   servicesOf,
   statesOf,
+  withheldPromotionsIn,
 } from "../../foundations/cib/mod.ts";
 import { shownAttribute } from "../../foundations/secrets/mod.ts";
 import { connectivityFaults, nodeHealth } from "../crm-output/mod.ts";
@@ -51,6 +54,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     maintenance: working.config.maintenanceMode,
     stopAll: working.config.stopAll,
     ...plannedWork(working),
+    ...afterALoss(working),
     ...acknowledgedIn(working.cib),
     nodes: working.nodes.map((node) => nodeState(working, node)),
     services: serviceStates({ resources }, servicesOf(working.cib)),
@@ -80,11 +84,27 @@ function plannedWork({ cib, nowSeconds }: WorkingSet): Pick<Facts, "rolling" | "
   return { rolling: { node, stopped, reason: rollingValue(cib, "reason") } };
 }
 
+function afterALoss({ cib }: WorkingSet): Pick<Facts, "withheld" | "discarded"> {
+  const withheld = withheldPromotionsIn(cib).map((ban) => ({
+    id: ban.id,
+    resource: ban.get("rsc") ?? "",
+    node: ban.get("node") ?? "",
+  }));
+  const discarded = discardedIn(cib).map(({ node, checkpoint, edits }) => ({
+    node,
+    checkpoint,
+    edits,
+  }));
+  return { ...(withheld.length > 0 && { withheld }), ...(discarded.length > 0 && { discarded }) };
+}
+
 function movedResources({ cib, now }: WorkingSet): string[] {
   const locations =
     cib.first("configuration")?.first("constraints")?.elements("rsc_location") ?? [];
   const holding = locations
-    .filter((each) => each.id.startsWith("cli-") && jobOfBan(each) === null)
+    .filter(
+      (each) => each.id.startsWith("cli-") && jobOfBan(each) === null && !isWithheldPromotion(each),
+    )
     .filter((each) =>
       each.descendants("date_expression").every((date) => evaluateDate(date, { now }) !== "after"),
     );

@@ -3,6 +3,13 @@ import { ownerOf } from "../../foundations/cib/mod.ts";
 import { english, say } from "../../foundations/messages/mod.ts";
 import { SURVIVES } from "../../ring/qdevice/mod.ts";
 import { acknowledgementOf } from "./acknowledged.ts";
+import {
+  notRunning,
+  ofDiscarded,
+  ofGoingAlone,
+  ofLostAddresses,
+  withoutQuorum,
+} from "./bad-night.ts";
 import { finding, findingId, gravestFirst, isOfCheck, messagesOf } from "./finding.ts";
 import { byCause } from "./held-down.ts";
 import { FINDINGS, type FindingKind } from "./kinds.ts";
@@ -21,7 +28,7 @@ export function judge(facts: Facts, checked: readonly Finding[] = []): Overview 
   );
   const counting = (all: Finding[]): Finding[] =>
     gravestFirst(all).filter((each) => acknowledgementOf(each, facts) === null);
-  const findings = adviseToWait(counting([...current, ...checked]));
+  const findings = adviseToWait(adviseToRestore(counting([...current, ...checked])));
   return { ...assessed(facts, findings), health: gradeOf(counting(current)) };
 }
 
@@ -33,6 +40,18 @@ export function assessed(facts: Facts, findings: Finding[]): Overview {
     gradeOf(findings) === "ok" && assessment.overall === "unknown" ? "warning" : gradeOf(findings);
   const health = gradeOf(findings.filter((each) => !isOfCheck(each)));
   return { ...facts, health, verdict, assessment, findings };
+}
+
+/** The cluster cannot simply be started on a machine that was installed anew. */
+function adviseToRestore(findings: Finding[]): Finding[] {
+  return findings.map((each) => {
+    const blank =
+      each.kind === "offline" &&
+      findings.find(({ id }) => id === findingId("node-reinstalled", each.subject));
+    if (!blank) return each;
+    const messages = { ...messagesOf(each), next: messagesOf(blank).next };
+    return { ...each, messages, next: blank.next, command: [], fix: blank.fix };
+  });
 }
 
 /** A rolling restart brings its node back by itself, and nobody should do that while it is half patched. */
@@ -73,11 +92,11 @@ function isOutForItsTurn({ rolling, seenFrom, engine, quorate, dc, nodes }: Fact
 function* ofCluster(facts: Facts): Generator<Finding> {
   const { engine, seenFrom } = facts;
   if (isOutForItsTurn(facts)) return yield finding("own-turn", seenFrom);
-  if (engine !== "running") {
-    yield finding(engine, seenFrom, engine === "stopped" ? ["cluster", "start"] : []);
-    return;
-  }
-  if (!facts.quorate) yield finding("no-quorum", seenFrom);
+  yield* ofLostAddresses(facts);
+  if (engine !== "running")
+    return yield engine === "stopped" ? notRunning(facts) : finding(engine, seenFrom);
+  if (!facts.quorate) yield withoutQuorum(facts);
+  yield* [...ofGoingAlone(facts), ...ofDiscarded(facts)];
   if (facts.dc === null) yield finding("no-dc");
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);

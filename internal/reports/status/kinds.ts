@@ -30,6 +30,7 @@ const DOWN = { ...OUTAGE, about: "resource", isDown: true } as const;
 
 /** Causes come first. */
 export const FINDINGS = {
+  "address-changed": { ...OUTAGE, about: "node" },
   stopped: { ...OUTAGE, about: "cluster" },
   silent: { ...CRITICAL, about: "cluster", trait: "unnoticed" },
   "no-quorum": { ...OUTAGE, about: "cluster", unsettled: true },
@@ -54,6 +55,7 @@ export const FINDINGS = {
   "left-behind": { ...OUTAGE, about: "resource", alert: "never" },
   invalid: { ...OUTAGE, about: "cluster", basis: "computed", cause: "setting" },
   "stop-all": { ...OUTAGE, about: "cluster", basis: "computed", alert: "never" },
+  "promotion-withheld": { ...OUTAGE, about: "resource" },
   "promotion-waits": DOWN,
   "commits-wait": { ...OUTAGE, about: "resource" },
   "not-running": { ...DOWN, stageOf: "resource", cause: "untold" },
@@ -61,6 +63,9 @@ export const FINDINGS = {
   hidden: { ...WARNING, about: "cluster", trait: "unnoticed" },
   "own-turn": { ...WARNING, about: "node", alert: "never", unsettled: true },
   "no-dc": { ...WARNING, about: "cluster", alert: "never", unsettled: true },
+  "changes-discarded": { ...WARNING, about: "cluster" },
+  alone: { ...WARNING, about: "cluster", alert: "never" },
+  "promotion-still-withheld": { ...WARNING, about: "resource", alert: "never" },
   "rolling-stopped": { ...WARNING, about: "node" },
   "being-fenced": {
     ...WARNING,

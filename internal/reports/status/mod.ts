@@ -5,6 +5,7 @@ export {
   setAcknowledgement,
 } from "./acknowledged.ts";
 export { Availability, AvailabilityRequest, type History, RecordRequest } from "./availability.ts";
+export { unseenNodes } from "./bad-night.ts";
 export { ofChecks } from "./check-findings.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";

@@ -339,6 +339,7 @@ export const Ring = z
       needed: z.number(),
     }),
     flags: names,
+    isAlone: z.boolean().optional().describe("It goes on alone after `muster node lost`"),
     members: z.array(z.object({ nodeId: z.number(), name: z.string(), votes: z.number() })),
     links: z.array(
       z.object({
@@ -398,6 +399,10 @@ export const Finding = z
       .optional()
       .describe("The commands of `fix` as lists of words, where `command` cannot hold them"),
     fix: z.string().describe("A line for the shell; empty where no command helps"),
+    lastResort: z
+      .string()
+      .optional()
+      .describe("A line for the shell that can lose data. `next` says what it costs"),
   })
   .meta({ id: "Finding" });
 export type Finding = z.infer<typeof Finding>;
@@ -477,6 +482,23 @@ export const Overview = z
       .array(z.object({ recipient: z.string(), reason: z.string() }))
       .optional()
       .describe("The recipients that the built-in alert cannot reach, by their ids"),
+    machine: z
+      .object({
+        isBlank: z.boolean().optional().describe("It has no corosync.conf"),
+        lastError: z.string().optional().describe("Of the daemon that has failed"),
+        lacks: names.optional().describe("Its addresses in corosync.conf, if it has none of them"),
+        has: names.optional().describe("Those that it has instead"),
+      })
+      .optional()
+      .describe("What the machine that answers shows of why it is not in the cluster"),
+    withheld: z
+      .array(z.object({ id: z.string(), resource: z.string(), node: z.string() }))
+      .optional()
+      .describe("The constraints with which `muster node lost` keeps copies from being promoted"),
+    discarded: z
+      .array(z.object({ node: z.string(), checkpoint: z.string(), edits: z.string() }))
+      .optional()
+      .describe("The nodes whose own changes of the configuration were discarded when they joined"),
     readOnly: z.boolean().optional().describe("The ACLs let the caller change nothing"),
     health: Grade.describe("The verdict from the cluster's present state alone"),
     verdict: Grade.describe(

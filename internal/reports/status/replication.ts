@@ -1,4 +1,5 @@
 /** Broken replication as findings. `reports/forecast/replication.ts` knows how each agent shows it. */
+import { shell } from "../../foundations/base/mod.ts";
 import { knownAgent } from "../../foundations/cib/mod.ts";
 import { asMessage, joined, type Message, nameList, say } from "../../foundations/messages/mod.ts";
 import { DATABASE_REMARKS, forcedBootstrap, goesOnAlone, listensOn } from "../forecast/mod.ts";
@@ -149,10 +150,10 @@ function fillingDisks(resource: ResourceState, filling: Facts["nodes"], detail: 
 }
 
 /** Where an agent waits, because going on could lose commits. */
-export function decisionsNeeded({ resources, nodes }: Facts): Finding[] {
-  return resources.flatMap(({ id, agent, serving, replicas = [] }) => {
+export function decisionsNeeded(facts: Facts): Finding[] {
+  return facts.resources.flatMap(({ id, agent, serving, replicas = [] }) => {
     const toServe = knownAgent(agent).joinsByPromotion ? toBootstrap : toPromote;
-    const found = replicas.flatMap((each) => (serving ? toRejoin : toServe)(id, each, nodes));
+    const found = replicas.flatMap((each) => (serving ? toRejoin : toServe)(id, each, facts));
     // Findings of one kind and resource share their id, so the next shows when this one is settled.
     return found.slice(0, 1);
   });
@@ -169,7 +170,7 @@ function toRejoin(subject: string, { node, hindrance }: Replica): Finding[] {
 }
 
 /** The order to promote can lose commits, so it is only named, and is not the finding's command. */
-function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
+function toPromote(subject: string, { node, hindrance }: Replica, facts: Facts): Finding[] {
   const { step, timeline, needed = [] } = hindrance ?? {};
   if (step !== "waiting" && step !== "several" && step !== "missing") return [];
   const order = `${subject}-promote=${timeline}`;
@@ -180,14 +181,31 @@ function toPromote(subject: string, { node, hindrance }: Replica): Finding[] {
   }
   if (needed.length === 0) return [found];
   const text = say("promotion-waits.needed", { subject, needed: anyOf(needed) });
-  return [{ ...found, ...worded(text, say("promotion-waits.force", { node, order })) }];
+  const promote = shell`pcs node attribute ${node} ${order}`;
+  // With synchronous=true, each commit would wait for a standby that does not exist.
+  if (!facts.ring?.isAlone || facts.nodes.filter(({ type }) => type === "member").length < 3)
+    return [
+      {
+        ...found,
+        ...worded(text, say("promotion-waits.force", { node, order })),
+        lastResort: promote,
+      },
+    ];
+  const lastResort = `${shell`pcs resource update ${subject} synchronous=when-possible`} && ${promote}`;
+  return [
+    {
+      ...found,
+      ...worded(text, say("promotion-waits.alone", { node, order: lastResort })),
+      lastResort,
+    },
+  ];
 }
 
 /**
  * As with `toPromote`, the command that can lose commits is only named. It is not offered while a node that is online has
  * yet to report, because that node may have the newest data. Its instance is about to start, or has a finding of its own.
  */
-function toBootstrap(subject: string, { hindrance }: Replica, all: Facts["nodes"]): Finding[] {
+function toBootstrap(subject: string, { hindrance }: Replica, { nodes: all }: Facts): Finding[] {
   const nodes = hindrance?.needed ?? [];
   const there = all.filter(({ state }) => state === "online" || state === "joining");
   const mayReturn = nodes.filter((node) => all.some(({ name }) => name === node));

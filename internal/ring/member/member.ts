@@ -9,7 +9,8 @@ import {
   RingStack,
   type TotemSettings,
 } from "../totem/mod.ts";
-import { encodeConfigVersion, encodeShutdown, MCAST_HEADER_SIZE } from "../wire/mod.ts";
+import { encodeConfigVersion, encodeShutdown, getU32, MCAST_HEADER_SIZE } from "../wire/mod.ts";
+import { Alone } from "./alone.ts";
 import type { RingConfig } from "./config.ts";
 import { KeyChange } from "./key-change.ts";
 import type { MemberPorts } from "./ports.ts";
@@ -22,11 +23,15 @@ import type { Transport } from "./transport.ts";
 const MUSTER_PAYLOAD_LEAST = 16 * 1024;
 /** No path is so narrow that smaller frames would pay. */
 const SMALLEST_PAYLOAD = 400;
+/** Where the header of every packet has the id of its sender. */
+const SENDER_AT = 5;
 
 export interface MemberOptions {
   config: RingConfig;
   /** Above that of every ring that this node has been in. */
   ringSeq: number;
+  /** Its disk has the record that it goes on alone. */
+  isAlone?: boolean;
   /** Services besides Corosync's own. */
   services?: PlainService[];
 }
@@ -45,6 +50,7 @@ export class Member {
   readonly nodeList: NodeList;
   readonly reconfiguration: Reconfiguration;
   readonly keyChange: KeyChange;
+  readonly alone: Alone;
   readonly joinCounts = new Map<number, number>();
   readonly #ports: MemberPorts;
   #settings: TotemSettings;
@@ -61,6 +67,7 @@ export class Member {
     this.nodeId = config.me.nodeId;
     this.#ports = ports;
     this.#settings = totemSettings(config.settings, packetRoom(config));
+    this.alone = new Alone(this, ports, options.isAlone === true);
     this.groups = new Groups(this.nodeId, {
       send: (message, how) => this.stack.send(message, how),
       changed: (change) => ports.groupChanged?.(change),
@@ -129,18 +136,25 @@ export class Member {
 
   start(transport: Transport, nowMs: number): void {
     this.transport = transport;
+    this.alone.start(nowMs);
     this.stack.totem.start(nowMs);
     if (!this.#countsVotes) this.lastQuorum = this.#alwaysQuorate();
   }
 
+  packet(packet: Uint8Array, nowMs: number): void {
+    if (packet.length < SENDER_AT + 4 || this.alone.admits(getU32(packet, SENDER_AT)))
+      this.stack.totem.packet(packet, nowMs);
+  }
+
   /** When {@link tick} is due; Infinity for never. */
   get nextTick(): number {
-    return Math.min(this.stack.totem.nextTick, this.quorum.nextTick);
+    return Math.min(this.stack.totem.nextTick, this.quorum.nextTick, this.alone.nextTick);
   }
 
   tick(nowMs: number): void {
     if (this.stack.totem.nextTick <= nowMs) this.stack.totem.tick(nowMs);
     if (this.quorum.nextTick <= nowMs) this.quorum.tick(nowMs);
+    if (this.alone.nextTick <= nowMs) this.alone.tick();
   }
 
   /** Goes on with a configuration that was checked against the running one. */
@@ -189,7 +203,17 @@ export class Member {
   /** Before the first ring, a lone node without quorum. */
   get quorumStatus(): QuorumStatus {
     const status = this.#countsVotes ? this.quorum.status() : this.#alwaysQuorate();
-    return { ...status, members: this.lastQuorum?.members ?? [], ring: this.stack.totem.ring };
+    const { ring } = this.stack.totem;
+    return this.#withAlone({ ...status, members: this.lastQuorum?.members ?? [], ring });
+  }
+
+  #withAlone({ isAlone: _, ...status }: QuorumStatus): QuorumStatus {
+    return this.alone.isInEffect ? { ...status, isAlone: true } : status;
+  }
+
+  /** Tells the last status again, with what has changed about going on alone. */
+  announceQuorum(): void {
+    if (this.lastQuorum !== null) this.#quorumChanged(this.lastQuorum);
   }
 
   /** What corosync-qdevice is told. It hears of a new ring before that ring's votes are counted. */
@@ -284,7 +308,8 @@ export class Member {
     return { ...this.quorum.status(), quorate: true, members, ring: this.stack.totem.ring };
   }
 
-  #quorumChanged(status: QuorumStatus): void {
+  #quorumChanged(counted: QuorumStatus): void {
+    const status = this.#withAlone(counted);
     const members = status.members.join(" ");
     if (members !== this.lastQuorum?.members.join(" ")) {
       this.#ports.log("notice", "QUORUM", `Members[${status.members.length}]: ${members}`);
@@ -293,6 +318,7 @@ export class Member {
     this.#hasTakenPart ||= status.quorate || status.members.length > 1;
     this.#viewChanged = true;
     this.#ports.quorumChanged?.(status);
+    this.alone.review();
   }
 
   /** Corosync's words; what manages it reads them in the log. */

@@ -24,6 +24,8 @@ export interface MemberPorts
   log(level: RingLogLevel, subsystem: Subsystem, text: string): void;
   /** Reads corosync.conf. `done` is called later, as a step of its own. */
   readFile(done: (file: Result<ConfFile>) => void): void;
+  /** Writes or erases the record that this node goes on alone. `done` is called as a step of its own, once that is durable. */
+  recordAlone(isAlone: boolean, done: (failure: string | null, nowMs: number) => void): void;
   /** The member must end: another node says so, or the others have a newer file. */
   end(why: "killed" | "outdated"): void;
   reconfigured?(): void;

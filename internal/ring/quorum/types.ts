@@ -41,6 +41,8 @@ export interface QuorumStatus {
   totalVotes: number;
   neededVotes: number;
   flags: QuorumFlag[];
+  /** All other nodes were declared to be off, and none has been heard since. */
+  isAlone?: true;
   nodes: { nodeId: number; votes: number; device: string }[];
   /** The quorum device when it is registered. `connected`: it can reach its arbitrator. */
   device: { votes: number; casts: boolean; connected: boolean } | null;

@@ -7,6 +7,7 @@
 import { ADDRESS_BUGS } from "./address-bugs.ts";
 import { DATABASE_BUGS } from "./database-bugs.ts";
 import { type Bug, hunt } from "./hunt.ts";
+import { LAST_NODE_BUGS } from "./last-node-bugs.ts";
 import { LEASE_BUGS } from "./lease-bugs.ts";
 import { OVERLAP_BUGS } from "./overlap-bugs.ts";
 import { RING_BUGS } from "./ring-bugs.ts";
@@ -20,6 +21,7 @@ export const BUGS: readonly Bug[] = [
   ...LEASE_BUGS,
   ...ADDRESS_BUGS,
   ...DATABASE_BUGS,
+  ...LAST_NODE_BUGS,
   ...OVERLAP_BUGS,
   {
     name: "lease-outlasts-the-arbitrator",

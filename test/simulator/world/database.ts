@@ -151,6 +151,16 @@ export class Database extends Servers<DatabaseHost> {
     );
   }
 
+  /** What its agents have published, for the report of a failure. */
+  get published(): string {
+    const pairs =
+      this.#cluster.machines.find(({ node }) => node)?.node?.cib.descendants("nvpair") ?? [];
+    const own = pairs.filter((pair) =>
+      /^postgres-(state|lag|last-promotion)$/.test(pair.get("name") ?? ""),
+    );
+    return own.map((pair) => `${pair.id}=${pair.get("value")}`).join(", ");
+  }
+
   readonly #run: RealAgent = (node, { action, env }, done) => {
     const { process, code } = this.node(node).run(action, toldBy(env));
     void code.then(done);

@@ -54,7 +54,10 @@ export class QuorumWatch {
     for (const { name, nodeId, engine } of machines) {
       const { side, quorate, members } = ring.view(nodeId);
       if (quorate) {
-        if (members * 2 <= listed - Number(this.#cluster.breaksTies)) {
+        if (
+          members * 2 <= listed - Number(this.#cluster.breaksTies) &&
+          !this.#cluster.hasGoneAlone
+        ) {
           this.#fail(`${name} says that ${members} of ${listed} nodes have quorum`);
         }
         this.#losses.delete(nodeId);

@@ -42,6 +42,7 @@ interface Station {
   life: RingProcess | null;
   engine: Engine | null;
   ringSeq: number;
+  disk: { isAlone: boolean };
   side: number;
   epoch: number;
 }
@@ -95,6 +96,7 @@ export class TotemRing implements Ring {
         life: null,
         engine: null,
         ringSeq: 0,
+        disk: { isAlone: false },
         side: 0,
         epoch: 0,
       });
@@ -139,6 +141,16 @@ export class TotemRing implements Ring {
     return runs(here) && runs(there) && here.side === there.side;
   }
 
+  /** The last step of `muster node lost`. */
+  goOnAlone(nodeId: number): void {
+    const { life } = this.#station(nodeId);
+    life?.run(() => life.member.alone.begin(() => {}));
+  }
+
+  isAlone(nodeId: number): boolean {
+    return this.#station(nodeId).disk.isAlone;
+  }
+
   reload(): void {
     for (const { life } of this.#stations.values()) {
       life?.run(() => life.member.reconfiguration.everywhere(() => {}));
@@ -159,6 +171,7 @@ export class TotemRing implements Ring {
       nodeId,
       clock: this.#clock,
       ringSeq: station.ringSeq,
+      disk: station.disk,
       file: () => ({ text: this.files.textOf(nodeId), takesMs: READ_MS }),
       ports: this.#ports(station),
     });
@@ -292,7 +305,7 @@ export class TotemRing implements Ring {
       .some((member) => !nodes.includes(member));
   }
 
-  #ports(station: Station): Omit<MemberPorts, "loopback" | "readFile"> {
+  #ports(station: Station): Omit<MemberPorts, "loopback" | "readFile" | "recordAlone"> {
     return {
       storeRingSeq: (seq) => {
         station.ringSeq = seq;
@@ -379,6 +392,7 @@ function quorumEvent(status: QuorumStatus): RingEvent {
     expectedVotes,
     totalVotes,
     neededVotes,
+    ...(status.isAlone && { isAlone: true }),
   };
   return { type: "quorum", quorum };
 }

@@ -111,7 +111,7 @@ test.each([
   [["limits"], /^0 ## Limits of size[^<]*$/],
   [["crm_mon"], /^0 .*muster crm_mon --help/s],
   [[], /^ {2}foresee +The same as dry-run$/m],
-  [["quorum", "unblock"], /^0 These topics.* troubleshooting /s],
+  [["quorum", "unblock"], /^0 These topics.* bad-night /s],
   [["__proto__"], /^1 muster: no page mentions '__proto__'.* install /s],
 ])("muster help %j", (words, expected) => {
   expect(help(...words)).toMatch(expected);

@@ -9,7 +9,7 @@ import { isSbdEntry } from "./sbd-backup.ts";
 /** The archive's folder for the quorum device's certificates. */
 export const CERTIFICATES = "qdevice";
 
-export function backupGaps(entries: readonly ArchiveEntry[], isLocal: boolean): string[] {
+export function backupGaps(entries: readonly ArchiveEntry[]): string[] {
   const textOf = (file: string): string =>
     settingsText(entries.find(({ name }) => name === file)?.content ?? new Uint8Array());
   const [conf, cib] = [parseConf(textOf("corosync.conf")), parseXml(textOf("cib.xml"))];
@@ -24,12 +24,8 @@ export function backupGaps(entries: readonly ArchiveEntry[], isLocal: boolean): 
     gaps.push(
       "The backup lacks the certificates of the quorum device, which gives no vote to a node that has lost them. In that case, run 'pcs quorum device remove' and add the device again",
     );
-  if (entries.some(isSbdEntry)) {
-    if (isLocal)
-      gaps.push(
-        "--local does not restore the settings of SBD and the watchdog. If this node has lost them, run 'muster node restore' on another node",
-      );
-  } else if (
+  if (
+    !entries.some(isSbdEntry) &&
     pairs.some((pair) => pair.get("name") === "have-watchdog" && isTrue(pair.get("value")))
   )
     gaps.push(

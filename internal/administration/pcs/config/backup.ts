@@ -7,7 +7,7 @@ import { REMOTE_KEY, RING_KEY, readIfThere, SAVED_CIB } from "../nodes/key-files
 import { DEVICE_SERVICE, usesDevice } from "../qdevice/service.ts";
 import { backupGaps, CERTIFICATES } from "./backup-gaps.ts";
 import { restoreOnAllNodes, SERVICES } from "./restore-all.ts";
-import { sbdEntries } from "./sbd-backup.ts";
+import { restoreLocalSbd, sbdEntries } from "./sbd-backup.ts";
 import { restoreTokens, tokenEntries } from "./token-backup.ts";
 
 /** What a backup holds: names in the archive and where the files belong. */
@@ -31,6 +31,8 @@ const FOLDERS = [
 
 const VERSION_FILE = "version.txt";
 const VERSION = 1;
+/** An empty entry, present if the cluster starts when the machine boots. */
+const AT_BOOT = "starts-at-boot";
 const SUFFIX = ".tar.bz2";
 
 /** `config backup [FILE]`: an archive in FILE, or on standard output. */
@@ -65,6 +67,8 @@ export async function backupEntries(context: PcsContext): Promise<ArchiveEntry[]
       if (content !== null) entries.push({ name: `${folder.name}/${name}`, content });
     }
   }
+  if ((await context.env.service("pacemaker")).enabled)
+    entries.push({ name: AT_BOOT, content: new Uint8Array() });
   return [...entries, ...(await sbdEntries(context)), ...(await tokenEntries(context))];
 }
 
@@ -80,8 +84,7 @@ export async function configRestore(
   if (!unpacked.ok) context.die(`unable to restore the cluster: ${unpacked.error}`);
   const files = new Map(unpacked.value.map(({ name, content }) => [name, content]));
   checkBackup(context, files);
-  for (const text of backupGaps(unpacked.value, options.has("--local")))
-    context.report.warning(text);
+  for (const text of backupGaps(unpacked.value)) context.report.warning(text);
   if (!options.has("--local")) return restoreOnAllNodes(context, unpacked.value);
   for (const service of SERVICES) {
     if ((await context.env.service(service)).running) {
@@ -91,6 +94,8 @@ export async function configRestore(
       );
     }
   }
+  // First, so that this node cannot start without the watchdog on which the others count.
+  await restoreLocalSbd(context, unpacked.value);
   await putBack(context, files);
 }
 
@@ -135,6 +140,8 @@ async function putBack(context: PcsContext, files: ReadonlyMap<string, Uint8Arra
       await put(`${folder.path}/${file}`, content, folder.mode);
   }
   await restoreTokens(context, files);
+  for (const service of files.has(AT_BOOT) ? ["corosync", "pacemaker"] : [])
+    await env.serviceControl("enable", service);
   if ((await usesDevice(context)) && (await env.service("corosync")).enabled)
     await env.serviceControl("enable", DEVICE_SERVICE);
 }

@@ -53,6 +53,17 @@ export async function savedConfigurations(
   return ok(saved);
 }
 
+/** A configuration that has lost against another node's; null if this node does not keep it. */
+export async function discardedConfiguration(
+  env: PcsEnvironment,
+  checkpoint: string,
+): Promise<Element | null> {
+  const cib = /^discarded-\d+\.\d+$/.test(checkpoint)
+    ? await readSaved(env, `cib-${checkpoint}.raw`)
+    : "";
+  return typeof cib === "string" ? null : cib;
+}
+
 /** `config checkpoint view N`. */
 export async function checkpointView(...[context, argv, options]: Arguments): Promise<void> {
   options.allowOnly([]);

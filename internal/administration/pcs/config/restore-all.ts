@@ -1,11 +1,9 @@
-import { settingsText } from "../../../foundations/base/mod.ts";
-import { parseConf } from "../../../foundations/corosync-conf/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { ArchiveEntry } from "../frame/environment.ts";
 import { explainFailure } from "../nodes/access.ts";
 import { askAll, type Target, targets } from "../nodes/everywhere.ts";
 import { parse } from "../nodes/files.ts";
-import { namesIn } from "../nodes/members.ts";
+import { nodesOfBackup } from "./backup-nodes.ts";
 import { restoreSbd } from "./sbd-backup.ts";
 
 /** A backup is restored only while none of these runs. */
@@ -16,10 +14,7 @@ export async function restoreOnAllNodes(
   context: PcsContext,
   entries: readonly ArchiveEntry[],
 ): Promise<void> {
-  const text = settingsText(entries.find(({ name }) => name === "corosync.conf")!.content);
-  const conf = parseConf(text);
-  if (!conf.ok) context.die(`unable to read corosync.conf of the backup: ${conf.error.message}`);
-  await restoreOnNodes(context, await targets(context, namesIn(context, conf.value)), entries);
+  await restoreOnNodes(context, await targets(context, nodesOfBackup(context, entries)), entries);
 }
 
 export async function restoreOnNodes(

@@ -8,11 +8,13 @@ import type { Target } from "../nodes/everywhere.ts";
 import {
   appearsAtStart,
   localSbdConfig,
+  localSbdFile,
   printSbdConfig,
   readSbdConfig,
   usesSbd,
 } from "../stonith/sbd-config.ts";
 import { checkNodes, distributeConfig, enableService } from "../stonith/sbd-nodes.ts";
+import { nodesOfBackup } from "./backup-nodes.ts";
 
 /** The entry's name says who feeds the watchdog: the SBD watcher, or the engine. */
 const [WITH_WATCHER, WITH_ENGINE] = ["sbd", "watchdog"];
@@ -27,6 +29,38 @@ export async function sbdEntries(context: PcsContext): Promise<ArchiveEntry[]> {
   const content = Buffer.from(printSbdConfig(config));
   if (await usesSbd(context)) return [{ name: WITH_WATCHER, content }];
   return config["SBD_WATCHDOG_DEV"] ? [{ name: WITH_ENGINE, content }] : [];
+}
+
+/** Restores them on a machine that has none, as on a blank one. A node that has its own keeps them. */
+export async function restoreLocalSbd(
+  context: PcsContext,
+  entries: readonly ArchiveEntry[],
+): Promise<void> {
+  const entry = entries.find(isSbdEntry);
+  if (entry === undefined) return;
+  const { env } = context;
+  const [saved, own] = [readSbdConfig(settingsText(entry.content)), await localSbdConfig(context)];
+  if (!own["SBD_OPTS"]) {
+    const nodes = nodesOfBackup(context, entries);
+    const host = (await env.tool(["uname", "-n"])).stdout.trim();
+    const name = nodes.find(
+      (each) => each.split(".")[0]!.toLowerCase() === host.split(".")[0]!.toLowerCase(),
+    );
+    // On the disks, each node reads the messages for its own name.
+    if (name === undefined && saved["SBD_DEVICE"])
+      context.die(
+        `unable to restore the settings of SBD: this machine is called '${host}', which is none of the nodes ${nodes.join(", ")}`,
+      );
+    const path = await localSbdFile(context);
+    const written = await env.writeSystemFile(
+      path,
+      Buffer.from(printSbdConfig({ ...saved, SBD_OPTS: `-n ${name ?? host}` })),
+      0o644,
+    );
+    if (!written.ok) context.die(`unable to restore the cluster: ${path}: ${written.error}`);
+    context.completed.add(`${path} was replaced`);
+  }
+  if (entry.name === WITH_WATCHER) await env.serviceControl("enable", "sbd");
 }
 
 /** A node keeps its own paths of the watchdog and the disks, if it has some. Stops if SBD could not start there. */

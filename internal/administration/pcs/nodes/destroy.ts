@@ -26,7 +26,7 @@ const STORED: readonly [folder: string, names: RegExp][] = [
   ["/var/lib/pacemaker/cib", /^\.?cib[-.]/],
   ["/var/lib/pacemaker/pengine", /^pe-/],
   ["/var/lib/pacemaker/availability", /\.json$/],
-  ["/var/lib/corosync", /^ringid_/],
+  ["/var/lib/corosync", /^(ringid_|alone$)/],
 ];
 
 const DANGER =

@@ -44,7 +44,7 @@ export function restoreNode(
     ]);
     const booth = await boothFilesToShare(context);
     if (booth.length > 0) await sendFiles(context, [node], booth);
-    for (const text of backupGaps(entries, false)) context.report.warning(text);
+    for (const text of backupGaps(entries)) context.report.warning(text);
     if ((await env.service("pacemaker")).enabled)
       await clusterEnable(context, [name], context.options);
     if (start) await clusterStart(context, [name], new Options(new Map([["--wait", null]])));

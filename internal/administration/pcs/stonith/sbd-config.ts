@@ -37,6 +37,15 @@ export async function localSbdConfig(context: PcsContext): Promise<Record<string
   return readSbdConfig(files.map((file) => (file.ok ? file.value : "")).join("\n"));
 }
 
+/** The file that counts on this machine, or that its distribution would have. */
+export async function localSbdFile({ env }: PcsContext): Promise<string> {
+  const has = async (path: string): Promise<boolean> => (await env.systemFile(path)).ok;
+  const [debian, redHat] = FILES as [string, string];
+  return (await has(redHat)) || (!(await has(debian)) && (await has("/etc/sysconfig/pacemaker")))
+    ? redHat
+    : debian;
+}
+
 /** Such a watchdog need not exist yet: sbd.service loads softdog, and the cluster does not start if that fails. */
 export function appearsAtStart(
   watchdog: string,

@@ -115,6 +115,11 @@ export class ControllerAdapter {
     const action = effect.action === "off" || effect.action === "on" ? effect.action : "reboot";
     const client = `pacemaker-controld.${options.pid}`;
     const { quorum } = membership;
+    // Step 4 of "The last node" in internal/safety.md: the administrator has confirmed all other cluster nodes.
+    const isOther =
+      target !== options.nodeName && names.configured.some(({ name }) => name === target);
+    if (quorum?.isAlone && isOther && action !== "on")
+      return effects.toFencer({ type: "confirm", requestId, target, client });
     const { stopping } = this.#parts.leaving;
     const undecided = action !== "on" && !effect.byPriority && quorum !== null;
     const turns = undecided

@@ -25,6 +25,20 @@ export function losesChanges(offer: Offer, winner: Offer): boolean {
   return shared < 0 || compareBaselines(end, endOf(winner, shared)) > 0;
 }
 
+/** Whether all of its administrators' changes were made with quorum. */
+export function wasChangedWithQuorum(offer: Offer): boolean {
+  const last = offer.lineage?.periods.findLastIndex(({ members }) => members.length > 0) ?? -1;
+  return offer.ground !== undefined && compareBaselines(endOf(offer, last), offer.ground) <= 0;
+}
+
+/** The last epoch that both copies have had, as far as their records reach back. */
+export function commonEpoch(offer: Offer, other: Offer): number {
+  const [own, theirs] = [offer.lineage?.periods ?? [], other.lineage?.periods ?? []];
+  const at = own.findLastIndex((period) => theirs.some((each) => isSame(each, period)));
+  const shared = at < 0 ? -1 : theirs.findIndex((each) => isSame(each, own[at]!));
+  return Math.min(endOf(offer, at)[1], endOf(other, shared)[1]);
+}
+
 /** The version after the last change of a period; for -1, the version before all periods. */
 function endOf(offer: Offer, index: number): Baseline {
   return offer.lineage?.periods[index + 1]?.from ?? epochsOf(offer);

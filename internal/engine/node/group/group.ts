@@ -1,12 +1,19 @@
 import { ExitCode } from "../../../foundations/base/mod.ts";
-import { DISCARDED_ATTRIBUTE, propertiesOf, sameElement } from "../../../foundations/cib/mod.ts";
+import { changeSummary } from "../../../foundations/changes/mod.ts";
+import {
+  DISCARDED_ATTRIBUTE,
+  DISCARDED_DETAILS,
+  isPassingChange,
+  propertiesOf,
+  sameElement,
+} from "../../../foundations/cib/mod.ts";
 import type { RingEvent, RingMember } from "../../../foundations/ports/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { nameClash } from "../names.ts";
 import type { Parts } from "../parts.ts";
 import { epochsOf, ownBaseline } from "./baseline.ts";
 import { messageNumber, Reassembler, splitPayload } from "./chunks.ts";
-import { discardedCheckpoint, losesChanges } from "./discarded.ts";
+import { commonEpoch, discardedCheckpoint, losesChanges } from "./discarded.ts";
 import { LineageKeeper, NO_LINEAGE } from "./lineage.ts";
 import {
   type ChangeMessage,
@@ -16,7 +23,7 @@ import {
   type Offer,
 } from "./messages.ts";
 import { type ChangeDone, Outbox } from "./outbox.ts";
-import { type MemberKey, memberKey, nodeIdOf, Replica } from "./replica.ts";
+import { type Applied, type MemberKey, memberKey, nodeIdOf, Replica } from "./replica.ts";
 
 /** How long changes wait for the members to agree before their clients are told. */
 const QUEUED_CHANGES_MS = 60_000;
@@ -214,7 +221,8 @@ export class Group {
     this.#agreed(winner);
     for (const [nodeId, offer] of losers) {
       this.#logDiscarded(offer, winner);
-      if (nodeId === this.#nodeId) this.#keepDiscarded(former, discardedCheckpoint(offer));
+      if (nodeId === this.#nodeId)
+        this.#keepDiscarded(former, discardedCheckpoint(offer), commonEpoch(offer, winner));
     }
   }
 
@@ -230,14 +238,18 @@ export class Group {
     );
   }
 
-  #keepDiscarded(cib: Element, checkpoint: string): void {
+  #keepDiscarded(cib: Element, checkpoint: string, since: number): void {
     const { attributes, changes, effects } = this.#parts;
     changes.keepDiscarded({ checkpoint, cib });
     const [former, now] = [cib, this.replica.cib].map((each) => each.first("configuration"));
     // The other side may have made the same changes.
     if (former && now && sameElement(former, now)) return;
     // After the join, which deletes the attributes of an earlier engine.
-    effects.afterwards(() => attributes.set(DISCARDED_ATTRIBUTE, checkpoint));
+    const edits = changeSummary(this.replica.cib, cib).join("; ");
+    effects.afterwards(() => {
+      attributes.set(DISCARDED_DETAILS, `${since} ${edits}`);
+      attributes.set(DISCARDED_ATTRIBUTE, checkpoint);
+    });
   }
 
   #offered(from: RingMember, offer: Offer): void {
@@ -247,6 +259,7 @@ export class Group {
       this.#parts.effects.log("error", clash);
       return this.#parts.leaving.exit(ExitCode.FATAL);
     }
+    this.#parts.dcClock.heard(from.nodeId, offer.wallMs);
     this.replica.offer(memberKey(from), offer);
     this.#agree();
   }
@@ -260,6 +273,7 @@ export class Group {
       stopping: leaving.stopping,
       knowsLease: true,
       sharesCheck: true,
+      wallMs: this.#parts.nowMs,
       ageS: Math.floor(uptimeMs / 1000),
       live: this.#live,
       quorate: this.#quorate,
@@ -312,7 +326,7 @@ export class Group {
     }
     const quorate = this.#parts.membership.quorum?.quorate ?? false;
     const applied = this.replica.apply(message.requests, quorate, message.reason === "client");
-    if (applied.configChanged) this.#recordChange(applied.before, message);
+    if (applied.configChanged) this.#recordChange(applied, message);
     if (applied.changed && !quorate) {
       this.#quorate = false;
       this.#awaitsVoters = false;
@@ -328,9 +342,10 @@ export class Group {
     this.#parts.inbox.changed(from.nodeId, message, applied);
   }
 
-  #recordChange(before: Element, message: ChangeMessage): void {
+  #recordChange({ before, after }: Applied, message: ChangeMessage): void {
     const from = ownBaseline(before);
-    if (!isByTool(message)) return this.lineage.changedByCluster(from);
+    if (!isByTool(message) || isPassingChange(before, after))
+      return this.lineage.changedByCluster(from);
     const members = this.#members.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
     this.lineage.changedByTool(from, members, this.#inCharge);
   }

@@ -159,6 +159,8 @@ export class Inbox {
       case "shutdown":
         if (leaving.released) leaving.leave();
         return;
+      case "clock":
+        return this.#parts.dcClock.heard(from, message.wallMs);
       case "vote-leaving":
         return this.#parts.lastVotes.announced(from);
       case "resetting":

@@ -14,7 +14,7 @@ const MOST_PERIODS = 32;
 const period = z.object({
   /** `[admin_epoch, epoch]` before the first of them. */
   from: z.tuple([amount, amount]).readonly(),
-  /** The node ids of these members. Empty for changes that the cluster made itself. */
+  /** The node ids of these members. Empty for changes that the cluster made itself, and for the passing ones of a job. */
   members: z.array(amount),
 });
 export type Period = z.output<typeof period>;

@@ -43,6 +43,8 @@ const offer = z.object({
   knowsLease: z.boolean().exactOptional(),
   /** It knows the messages of node/shared-check.ts. */
   sharesCheck: z.boolean().exactOptional(),
+  /** Its clock. A member that tells it is of 0.8.0 or later. */
+  wallMs: z.number().exactOptional(),
   featureSet: text,
   /** The edition of the rules that it judges changes by, see cib-rules.ts. */
   rules: z.number().exactOptional(),
@@ -155,6 +157,7 @@ export const GROUP_MESSAGES = [
     jobs: z.number().positive(),
   }),
   message("shutdown", "engine", "Everything on a node is stopped; it may go", { to: text }),
+  message("clock", "engine", "The sender's time has jumped", { wallMs: z.number() }),
   message("vote-leaving", "engine", "The sender's ring ends after its engine", {}),
   message(
     "resetting",

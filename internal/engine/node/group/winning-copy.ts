@@ -1,11 +1,12 @@
 import { compareVersions } from "../../../foundations/cib/mod.ts";
 import { type Baseline, compareBaselines, epochsOf, offeredVersion } from "./baseline.ts";
+import { losesChanges, wasChangedWithQuorum } from "./discarded.ts";
 import type { Offer } from "./messages.ts";
 import type { MemberKey } from "./replica.ts";
 
 /** The member whose copy of the CIB all take. Every member comes to the same end from the same offers. */
 export function winningCopy(offers: ReadonlyMap<MemberKey, Offer>): MemberKey {
-  return newest(withoutFenced(withoutBlank(offers)));
+  return newest(withoutOutdated(withoutFenced(withoutBlank(offers))));
 }
 
 /**
@@ -24,6 +25,23 @@ function withoutFenced(offers: ReadonlyMap<MemberKey, Offer>): ReadonlyMap<Membe
   const left = [...offers].filter(
     ([, offer]) => !all.some((other) => beats(other, offer) && !beats(offer, other)),
   );
+  return left.length === 0 ? offers : new Map(left);
+}
+
+/**
+ * A version also counts what jobs and the cluster have written for a moment. So a copy loses against one that has all of its
+ * administrators' changes and further ones, whatever their versions are.
+ */
+function withoutOutdated(offers: ReadonlyMap<MemberKey, Offer>): ReadonlyMap<MemberKey, Offer> {
+  const all = [...offers.values()];
+  // Members of an older version would come to another end.
+  if (all.some(({ wallMs }) => wallMs === undefined)) return offers;
+  const beats = (one: Offer, other: Offer): boolean =>
+    one.version[0] >= other.version[0] &&
+    wasChangedWithQuorum(one) &&
+    losesChanges(one, other) &&
+    !losesChanges(other, one);
+  const left = [...offers].filter(([, offer]) => !all.some((other) => beats(other, offer)));
   return left.length === 0 ? offers : new Map(left);
 }
 

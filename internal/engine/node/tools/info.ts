@@ -22,6 +22,7 @@ export function clusterInfo(parts: Parts): ClusterInfo {
   const { cib, group, leadership, membership, names, options } = parts;
   const { dcVersion, version, remotes } = factsOf(cib);
   const { own: unsaved, others: unsavedElsewhere } = parts.diskTrouble;
+  const { aheadMs } = parts.dcClock;
   const { undelivered } = parts.incidents;
   return {
     nodeId: options.nodeId,
@@ -45,6 +46,7 @@ export function clusterInfo(parts: Parts): ClusterInfo {
     cibVersion: version,
     startedAt: Math.floor(options.startedAt.wallMs / 1000),
     transitions: { ...parts.controller.transitions },
+    ...(Math.abs(aheadMs) >= 1_000 && { dcAheadMs: aheadMs }),
     ...(unsaved !== null && { unsaved }),
     ...(unsavedElsewhere.length > 0 && { unsavedElsewhere }),
     ...(undelivered.length > 0 && { undelivered }),

@@ -97,6 +97,8 @@ export interface ClusterInfo {
   startedAt: number;
   /** Those that it has led since then. Older engines do not say. */
   transitions?: { count: number; totalMs: number };
+  /** How far the DC's clock is ahead of this node's, if they differ by a second or more. */
+  dcAheadMs?: number;
   /** Why this node cannot write its CIB to disk, while that lasts. */
   unsaved?: string;
   unsavedElsewhere?: { node: string; reason: string }[];

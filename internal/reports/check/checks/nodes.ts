@@ -47,6 +47,20 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
         })),
   },
   {
+    id: "node-reinstalled",
+    title: "a node that is out of the cluster, and has lost its files or its tokens",
+    basis: "observed",
+    severity: "warning",
+    trait: "incomplete",
+    find: (cluster) =>
+      reinstalled(cluster).map((node) => ({
+        subject: node,
+        nodes: [node],
+        text: say("node-reinstalled.text", { node }),
+        fix: shell`muster node restore ${node} --start`,
+      })),
+  },
+  {
     id: "node-unauthorized",
     title: "a node that this one is not authenticated to",
     basis: "observed",
@@ -352,13 +366,28 @@ function withOwnPcsd(cluster: Cluster): Cluster {
 }
 
 /** A node that is offline has a finding for that. */
+/** The cluster nodes that are offline, and either refuse their old token or lack corosync.conf or the key. */
+function reinstalled({ reports, silent, working }: Cluster): string[] {
+  const isBlank = (files: Cluster["reports"][number]["files"]): boolean =>
+    files["/etc/corosync/corosync.conf"] === null || files["/etc/corosync/authkey"] === null;
+  return [
+    ...silent.filter(({ hasRefusedToken }) => hasRefusedToken),
+    ...reports.filter(({ files }) => isBlank(files)),
+  ]
+    .map(({ node }) => node)
+    .filter((name) => {
+      const node = working.nodesByName.get(name);
+      return node?.online === false && !node.isRemote;
+    });
+}
+
 function silent(
   cluster: Cluster,
   cause: Survey["silent"][number]["cause"],
   found: (node: string) => Found,
 ): Found[] {
   return cluster.silent
-    .filter((each) => each.cause === cause)
+    .filter((each) => each.cause === cause && !reinstalled(cluster).includes(each.node))
     .filter(({ node }) => cause !== "unreachable" || cluster.working.nodesByName.get(node)?.online)
     .map(({ node, reason }) => ({ subject: node, nodes: [node], detail: reason, ...found(node) }));
 }
@@ -369,7 +398,9 @@ function differing(
   more: Partial<Found>,
   reports = ofMembers(cluster),
 ): Found[] {
-  const using = reports.filter(({ files }) => Object.hasOwn(files, path));
+  const using = reports.filter(
+    ({ files, node }) => Object.hasOwn(files, path) && !reinstalled(cluster).includes(node),
+  );
   const missing = using.filter(({ files }) => files[path] === null).map(({ node }) => node);
   if (missing.length > 0)
     return [

@@ -1,5 +1,8 @@
 /** What can happen to a cluster of the enumeration. The test on machines has the same names for the same events. */
+
 import { COMMANDS } from "../commands.ts";
+import { goOnAlone } from "../last-node.ts";
+import type { Machine } from "../machine.ts";
 import { nothing } from "../stage.ts";
 import { CLUSTERS, type ClusterName, UNITS } from "./clusters.ts";
 import type { Site } from "./site.ts";
@@ -24,6 +27,8 @@ export interface Event {
 
 /** How long systemd takes to start a daemon that has crashed. */
 const RESTART_MS = 1_000;
+/** By then the last node has lost its quorum, and somebody has seen that. */
+const NOTICED_MS = 25_000;
 const ONE = ["node"] as const;
 const ONE_OR_ALL = ["node", "all"] as const;
 
@@ -115,6 +120,39 @@ export const EVENTS: Readonly<Record<string, Event>> = {
       const { server } = site.database.node(node);
       if (server !== null) server.health = "hung";
       return command("web-hangs %")(site, node);
+    },
+  },
+  /** All other machines lose power, and the administrator has this node go on alone. They come back together. */
+  "last-node": {
+    strikes: ONE,
+    harms: "everybody",
+    begin(site, node) {
+      const { cluster } = site;
+      const others = cluster.machines.flatMap(({ name }) => (name === node ? [] : name));
+      const lines = [
+        `power-off ${others.join(" ")}`,
+        ...(cluster.quorumDevices ? ["arbitrator off"] : []),
+      ];
+      const ends = lines.map((line) => command(line)(site, node));
+      ends.push(cluster.queue.after(NOTICED_MS, () => EVENTS["node-lost"]!.begin(site, node)));
+      return () => {
+        for (const end of ends) end();
+      };
+    },
+  },
+  "node-lost": {
+    strikes: ONE,
+    isMomentary: true,
+    harms: "everybody",
+    begin({ cluster, network }, node) {
+      const { clients } = cluster.world;
+      const hasAddress = (name: string): boolean =>
+        cluster.world.activeOn(name).some((id) => id.endsWith("-address"));
+      const canSee = ({ name }: Machine): boolean =>
+        ![node, name].some((each) => network.isCut(each, "replication")) ||
+        (hasAddress(name) && clients.isConnected(name) && clients.isConnected(node));
+      goOnAlone(cluster, cluster.machine(node), canSee);
+      return nothing;
     },
   },
   "lying-stop": { strikes: ONE, harms: "everybody", begin: command("agent %/shop/stop lies") },

@@ -17,9 +17,16 @@ const LOOK_MS = 1_000;
 /** `cib` is that of the sequence's cluster. */
 export function trySequence(sequence: Sequence, cib: string): Outcome {
   const site = new Site(sequence, cib);
-  new Trial(site).play(sequence.events);
+  try {
+    new Trial(site).play(sequence.events);
+  } catch (error) {
+    if (!(error instanceof TwoSides)) throw error;
+  }
   return outcomeOf(site.cluster, site.checkers);
 }
+
+/** Ends a sequence that has met the known limit L140, which is counted. */
+class TwoSides extends Error {}
 
 class Trial {
   readonly #site: Site;
@@ -87,6 +94,7 @@ class Trial {
   #pass(ms: number): void {
     for (let left = ms; left > 0; left -= LOOK_MS) {
       this.#site.cluster.run(Math.min(left, LOOK_MS));
+      if (this.#site.cluster.hasTwoSides) throw new TwoSides();
       const primary = this.#site.database.primary?.name ?? this.#primary;
       // A former primary has to catch up before it can take over again.
       if (this.#primary !== undefined && primary !== this.#primary) this.#harmed.add(this.#primary);
@@ -110,7 +118,7 @@ class Trial {
     };
     if (!this.#await(isCalm))
       site.checkers.lesser(
-        `the cluster is not whole ${when}; down: ${site.down.join(", ") || "nothing"}`,
+        `the cluster is not whole ${when}; down: ${site.down.join(", ") || "nothing"}; ${site.database.published}`,
       );
   }
 }

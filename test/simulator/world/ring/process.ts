@@ -3,6 +3,8 @@ import type { PlainService } from "../../../../internal/ring/totem/mod.ts";
 import { configOf, readText } from "./conf.ts";
 
 const LOOPBACK_MS = 0.01;
+/** A slow disk takes this long to make a record durable. */
+const RECORD_MS = 700;
 /** A socket's buffer of a process that does not run. */
 const SOCKET_PACKETS = 4_000;
 
@@ -16,9 +18,10 @@ export interface ProcessOptions {
   clock: Clock;
   /** What the disk holds. */
   ringSeq: number;
+  disk?: { isAlone: boolean };
   /** corosync.conf as it is now, and how long it takes to read it and to look up its names. */
   file(): { text: string; takesMs: number };
-  ports: Omit<MemberPorts, "loopback" | "readFile">;
+  ports: Omit<MemberPorts, "loopback" | "readFile" | "recordAlone">;
   services?: PlainService[];
 }
 
@@ -32,13 +35,33 @@ export class RingProcess {
   #armedMs = Infinity;
   #behindMs = 0;
 
-  constructor({ nodeId, clock, ringSeq, file, ports, services = [] }: ProcessOptions) {
+  constructor({
+    nodeId,
+    clock,
+    ringSeq,
+    file,
+    ports,
+    services = [],
+    disk = { isAlone: false },
+  }: ProcessOptions) {
     this.#clock = clock;
     this.member = new Member(
-      { config: configOf(file().text, nodeId), ringSeq: ringSeq + 1, services },
+      {
+        config: configOf(file().text, nodeId),
+        ringSeq: ringSeq + 1,
+        services,
+        isAlone: disk.isAlone,
+      },
       {
         ...ports,
         loopback: (packet) => clock.after(LOOPBACK_MS, () => this.receive(packet)),
+        recordAlone: (isAlone, done) =>
+          clock.after(RECORD_MS, () =>
+            this.run((now) => {
+              disk.isAlone = isAlone;
+              done(null, now);
+            }),
+          ),
         readFile: (done) => {
           const { text, takesMs } = file();
           clock.after(takesMs, () => this.run(() => done(readText(text))));
@@ -53,7 +76,7 @@ export class RingProcess {
 
   receive(packet: Uint8Array): void {
     if ((this.#waiting?.length ?? 0) >= SOCKET_PACKETS) return;
-    this.run((now) => this.member.stack.totem.packet(packet, now));
+    this.run((now) => this.member.packet(packet, now));
   }
 
   /** One step of the member, as soon as the process is scheduled. */

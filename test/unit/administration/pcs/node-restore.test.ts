@@ -95,10 +95,7 @@ test("an older backup says what it lacks", () => {
     "cib.xml": '<cib><nvpair name="have-watchdog" value="true"/></cib>',
   };
   const gaps = (all: Record<string, string>) =>
-    backupGaps(
-      Object.entries(all).map(([name, text]) => ({ name, content: Buffer.from(text) })),
-      false,
-    );
+    backupGaps(Object.entries(all).map(([name, text]) => ({ name, content: Buffer.from(text) })));
   expect(gaps(files)).toEqual([
     expect.stringContaining("quorum device"),
     expect.stringContaining("SBD"),

@@ -13,7 +13,14 @@ function memberOf(totem: string, address: string): Member {
   const ignore = (): void => {};
   return new Member(
     { config, ringSeq: 4 },
-    { loopback: ignore, storeRingSeq: ignore, log: ignore, readFile: ignore, end: ignore },
+    {
+      loopback: ignore,
+      storeRingSeq: ignore,
+      log: ignore,
+      recordAlone: () => {},
+      readFile: ignore,
+      end: ignore,
+    },
   );
 }
 

@@ -483,6 +483,21 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["node-slow", { silent: "slow" }],
   ["node-unauthorized", { silent: "unauthorized" }, "pcs host auth node2"],
+  [
+    "node-reinstalled",
+    {
+      report: { files: { "/etc/corosync/corosync.conf": null } },
+      cib: (cib) =>
+        cib
+          .first("status")!
+          .child("node_state", "2")!
+          .set("crmd", "offline")
+          .set("in_ccm", "false")
+          .set("join", "down")
+          .set("expected", "down"),
+    },
+    "muster node restore node2 --start",
+  ],
   ["node-older", { silent: "older" }],
   ["version-differs", { report: { version: "1.1.0" } }],
   [

@@ -1,0 +1,29 @@
+/** The first screen names the cause, when a node is not in the cluster. */
+import { expect, test } from "bun:test";
+import { type Facts, judge, noFacts } from "../../../../internal/reports/status/mod.ts";
+
+const stopped = (machine: Facts["machine"]) =>
+  judge({ ...noFacts("stopped", "node1"), machine }).findings;
+
+test("a daemon that has failed is quoted", () => {
+  expect(stopped({ lastError: "pacemaker: no watchdog" })).toMatchObject([
+    {
+      kind: "stopped",
+      detail: "pacemaker: no watchdog",
+      next: expect.stringContaining("this error"),
+    },
+  ]);
+});
+
+test("a blank machine is not told to start a cluster that it does not have", () => {
+  expect(stopped({ isBlank: true })).toMatchObject([
+    { fix: "", next: expect.stringContaining("'muster node restore node1 --start'") },
+  ]);
+});
+
+test("a changed address comes first, with the command that follows it", () => {
+  expect(stopped({ lacks: ["192.0.2.1"], has: ["192.0.2.9"] })[0]).toMatchObject({
+    kind: "address-changed",
+    next: expect.stringContaining("muster node address node1=192.0.2.9"),
+  });
+});
