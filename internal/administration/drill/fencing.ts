@@ -60,7 +60,8 @@ export function fencingPlanLines({
   warnings,
 }: FencingPlan): string[] {
   const effects = [
-    ...outages.map(({ resource, part, from, to }) => {
+    ...outages.map(({ resource, part, from, to, commitsWait }) => {
+      if (commitsWait) return `${resource} takes no writes until ${node} is fenced`;
       const name = part === "promoted" ? `${resource} (promoted)` : resource;
       return from === to ? `${name} restarts on ${to}` : `${name} moves from ${from} to ${to}`;
     }),

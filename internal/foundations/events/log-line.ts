@@ -106,6 +106,10 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
       ? ["notice", say(`${check}-check-passed`, { resource, node })]
       : ["debug", say("check-ended", { resource, node })];
   },
+  "commits-changed": ({ resource, node, state }) => [
+    state === "waiting" ? "warning" : "notice",
+    say(`commits.${state}`, { resource, node }),
+  ],
   "service-killed": ({ kind, resource, node, afterMs }) => [
     "warning",
     say(kind, { resource, node, seconds: Math.round(afterMs / 1000) }),

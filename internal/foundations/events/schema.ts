@@ -113,6 +113,8 @@ const ClusterEvent = z.discriminatedUnion("kind", [
     // For how long clients have already been without the service.
     missedMs: z.number().optional(),
   }),
+  // What the commits of a primary of ocf:muster:postgresql do: they get a standby's answer, wait in vain, or need none.
+  event("commits-changed", { resource: text, node, state: z.enum(["served", "waiting", "alone"]) }),
   // Its stop after a failed health check was about to time out.
   // The start of an address has waited for a lost node's silence, or for its fencing.
   event("address-awaited", {

@@ -11,6 +11,11 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。如果设置了 synchronous=when-possible，所有失联节点都被隔离后，写入也会继续。",
   "commits-wait.unmanaged":
     "数据库处于维护或非托管状态时，集群既不会启动备库，也不会让主库单独继续。请结束该状态，例如用 'muster unmaintenance'。",
+  "commits-wait.after-failure":
+    "数据库会继续运行，但它的提交会一直等待备库。请再增加一个备库，或设置 synchronous=when-possible；参见 'muster help database'。如果这是有意的，请确认此发现。",
+  "commits.waiting": "{node} 上的 {resource} 没有备库，因此其提交处于等待状态",
+  "commits.alone": "{node} 上的 {resource} 在没有备库的情况下继续运行",
+  "commits.served": "{node} 上的 {resource} 又有了备库",
   "replica.slots": "还没有复制槽 {slots} 的可用副本",
   "replica.next-slots":
     "故障转移到该节点会丢失复制槽。复制槽的消费者继续读取后，副本很快就可用，因此请检查消费者是否在运行，以及所有节点的 wal_level 是否为 logical。在此之前，计划内的操作会等待。",

@@ -10,6 +10,11 @@ export const ENGLISH_REPLICATION = {
     "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port. With synchronous=when-possible, they also go on once every lost node has been fenced.",
   "commits-wait.unmanaged":
     "While the database is in maintenance or unmanaged, the cluster neither starts a standby nor lets the primary go on alone. End that, as with 'muster unmaintenance'.",
+  "commits-wait.after-failure":
+    "The database would run, but its commits would wait for a standby. Give it another standby, or set synchronous=when-possible; see 'muster help database'. If this is intended, acknowledge the finding.",
+  "commits.waiting": "{resource} on {node} had no standby, so its commits waited",
+  "commits.alone": "{resource} on {node} went on without a standby",
+  "commits.served": "{resource} on {node} has a standby again",
   "replica.slots": "it has no usable copy of the slot {slots} yet",
   "replica.next-slots":
     "A failover to that node would lose the slot. A copy becomes usable soon after the slot's consumer has read on, so check that the consumer runs, and that wal_level is logical on all nodes. Planned work waits until then.",

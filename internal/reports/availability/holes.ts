@@ -100,10 +100,14 @@ function corrected(role: Role, holes: Hole[], operations: Operation[], scene: Sc
     (operations.at(-1)?.atMs ?? 0) >= period.toMs ||
     holes.some(({ fromMs, toMs }) => (Number.isFinite(toMs) ? toMs : fromMs) > period.toMs) ||
     facts.lines.findLast(
-      (line) => line.atMs >= period.toMs && is(line, "check-changed", "node-lost"),
+      (line) =>
+        line.atMs >= period.toMs && is(line, "check-changed", "commits-changed", "node-lost"),
     );
   if (state === undefined || isChanging) return holes;
-  const isUp = state.promotable && !role.promoted ? state.instances.length > 0 : state.serving;
+  const isUp =
+    state.promotable && !role.promoted
+      ? state.instances.length > 0
+      : state.serving && !state.commitsWait;
   const over = holes.filter(({ toMs }) => Number.isFinite(toMs));
   if (isUp === (over.length === holes.length)) return holes;
   const unknown: Hole = { ...period, condition: { state: "unknown" } };

@@ -52,6 +52,8 @@ export interface Simulated {
   failure: SingleFailure;
   after: Element | null;
   warnings: ForecastWarning[];
+  /** A database would be left with commits that wait for good. */
+  leavesCommitsWaiting?: boolean;
 }
 
 type Outcome = Omit<SingleFailure, "kind" | "subject">;
@@ -80,7 +82,8 @@ export function* singleFailures(
     const forecast = simulator.forecast(copy);
     deaths.set(node, { ...forecast, steps: forecast.steps.filter(({ resource }) => !resource) });
     const failure = { kind: "node", subject: node.name, ...simulator.outcome(forecast) } as const;
-    yield { failure, after: copy.cib, warnings: forecast.coded };
+    const leavesCommitsWaiting = forecast.outages.some(waitsForGood);
+    yield { failure, after: copy.cib, warnings: forecast.coded, leavesCommitsWaiting };
   }
   const others = [
     linkFailures(cluster, simulator, deaths),
@@ -145,6 +148,7 @@ export class Simulator {
       .filter(({ resource, nodes, promoted }) => {
         const left = after.get(resource);
         if (!this.isApplication(resource) || !ends.has(resource)) return false;
+        if (outages.some((each) => each.resource === resource && waitsForGood(each))) return true;
         return promoted.length > 0
           ? !left?.promoted.length
           : nodes.length > 0 && !left?.nodes.length;
@@ -163,6 +167,10 @@ export class Simulator {
       remarks: warnings,
     };
   }
+}
+
+function waitsForGood({ commitsWait, to }: Forecast["outages"][number]): boolean {
+  return commitsWait === true && to === null;
 }
 
 /** Where a start would fail, by what the nodes have reported. */

@@ -21,6 +21,7 @@ import { Element } from "../../foundations/xml/mod.ts";
 import { winsTie } from "../../ring/quorum/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../crm-output/mod.ts";
 import { restartDoubts } from "./agent-attributes.ts";
+import { scoresLostWith } from "./commits.ts";
 import { hasLease, resetCause } from "./emptying.ts";
 import { awaitsFencing, membersCanFence } from "./fencing.ts";
 import { idleDemotions, Journal } from "./journal.ts";
@@ -422,6 +423,8 @@ export class ClusterCopy {
 
   #loseServices(node: Node): void {
     for (const resource of node.active) this.journal.lose(resource, node.name);
+    for (const [standby, score] of scoresLostWith(this.original, node.name))
+      this.setAttribute(standby, score, "-INFINITY");
   }
 
   #recordDown(node: Node, fenced: boolean): void {

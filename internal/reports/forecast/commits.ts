@@ -9,7 +9,8 @@ import {
 } from "../../engine/scheduler/mod.ts";
 import { type Synchrony, synchronyOf } from "../../resource-agents/postgresql/mod.ts";
 import { liveNodes, resourceName } from "./placement.ts";
-import { goesOnAlone, holdsCommitsBack } from "./postgresql.ts";
+import { goesOnAlone, holdsCommitsBack, measuredStandby } from "./postgresql.ts";
+import type { Duration, ForecastOutage } from "./types.ts";
 import { type ForecastWarning, warning } from "./warnings.ts";
 
 interface Primary {
@@ -62,6 +63,67 @@ export function doCommitsWait(working: WorkingSet, instances: readonly Resource[
   if (holdsCommitsBack(resource, attribute)) return true;
   const awaitsFencing = instances.some(({ activeOn }) => activeOn.some(({ unclean }) => unclean));
   return needsStandby && standbys.length === 0 && (awaitsFencing || !mayGoOnAlone);
+}
+
+/** The promotion scores, as node and attribute, that the agent would withdraw if this node were lost, because its standbys lack commits. */
+export function scoresLostWith(working: WorkingSet, lost: string): [node: string, name: string][] {
+  return primariesOf(working).flatMap(({ resource, node, synchronous, standbys, attribute }) => {
+    const isIrreplaceable =
+      goesOnAlone(resource, attribute) ||
+      (synchronous === "never" &&
+        standbys.every((each) => stateOf(resource, each)?.state === "behind"));
+    return node.name === lost && isIrreplaceable
+      ? standbys.map(({ name }): [string, string] => [name, `master-${resource}`])
+      : [];
+  });
+}
+
+function stateOf(resource: string, standby: Node): ReturnType<typeof measuredStandby> {
+  return measuredStandby(resource, (name) => standby.attributes.get(name));
+}
+
+function connected({ resource, standbys }: Primary): Node[] {
+  return standbys.filter((each) => stateOf(resource, each)?.hindrance?.step !== "disconnected");
+}
+
+/**
+ * Adds the times in which a primary is left without a standby. One that may go on alone does so at once after a standby's stop,
+ * but after its loss only when `fencedAt` says. Any other waits for good.
+ */
+export function withWaitingCommits(
+  outages: ForecastOutage[],
+  [before, after]: [WorkingSet, WorkingSet],
+  silenced: ReadonlySet<string>,
+  fencedAt: ReadonlyMap<string, Duration>,
+): ForecastOutage[] {
+  const served = primariesOf(before).filter(
+    (each) => each.needsStandby && connected(each).length > 0,
+  );
+  const waits = (served.length === 0 ? [] : primariesOf(after)).flatMap(
+    (primary): ForecastOutage[] => {
+      const { resource, node, needsStandby, mayGoOnAlone } = primary;
+      const earlier = served.find((each) => each.resource === resource);
+      if (earlier === undefined || !needsStandby || connected(primary).length > 0) return [];
+      const from = earlier.node.name;
+      const wait = {
+        resource,
+        part: "promoted",
+        from,
+        to: null,
+        duration: null,
+        commitsWait: true,
+      } as const;
+      if (!mayGoOnAlone) return [wait];
+      const lost = earlier.standbys.find(({ name }) => silenced.has(name));
+      if (lost === undefined || from !== node.name) return [];
+      const duration = fencedAt.get(lost.name);
+      if (duration !== undefined) return [{ ...wait, to: from, duration }];
+      return after.nodesByName.get(lost.name)?.unclean ? [wait] : [];
+    },
+  );
+  const isCovered = ({ resource, part }: ForecastOutage): boolean =>
+    part === "promoted" && waits.some((each) => each.resource === resource);
+  return [...outages.filter((each) => !isCovered(each)), ...waits];
 }
 
 /** For a change that begins a maintenance. */

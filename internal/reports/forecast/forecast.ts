@@ -3,7 +3,7 @@ import { english } from "../../foundations/messages/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
-import { commitWarnings } from "./commits.ts";
+import { commitWarnings, withWaitingCommits } from "./commits.ts";
 import { isLost, underWayDoubts, watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, resourceName } from "./placement.ts";
@@ -52,7 +52,12 @@ export function forecastOf(
   ];
   return {
     steps,
-    outages: copy.journal.outages().filter(isCaused),
+    outages: withWaitingCommits(
+      copy.journal.outages().filter(isCaused),
+      [copy.original, atRest],
+      copy.silenced,
+      copy.journal.fencedAt,
+    ),
     placement: [...placementOf(atRest).values()],
     warnings: coded.map(({ text }) => text),
     coded,

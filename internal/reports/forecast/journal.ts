@@ -30,6 +30,8 @@ interface Turn extends Pick<ForecastOutage, "resource" | "part"> {
 export class Journal {
   readonly steps: ForecastStep[] = [];
   elapsed: Duration = { expectedMs: 0, longestMs: 0 };
+  /** When the fencing of each node has ended. */
+  readonly fencedAt = new Map<string, Duration>();
   readonly #turns: Turn[] = [];
   readonly #timesTaken: ReadonlyMap<string, number>;
   #transition = 0;
@@ -102,6 +104,7 @@ export class Journal {
       let steps = [...new Set(before.flatMap((each) => each.steps))];
       if (action.kind !== "pseudo_event" && TOLD.test(task)) {
         steps = [this.#step(task, resource && resourceName(resource), node, steps)];
+        if (task === "fence") this.fencedAt.set(node, end);
         if (task === "migrate_from") migrated.add(resource);
         if (resource !== null && !migrated.has(resource) && !idle.has(action.id)) {
           this.#operate(task, resource, node, start, end);

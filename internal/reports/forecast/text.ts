@@ -22,7 +22,16 @@ function stepText({ action, resource, node }: ForecastStep): string {
   return resource === null ? `${action} node ${node}` : `${action} ${resource} on ${node}`;
 }
 
-function outageText({ resource, part, from, duration, returnsAs }: ForecastOutage): string {
+function outageText({
+  resource,
+  part,
+  from,
+  duration,
+  returnsAs,
+  commitsWait,
+}: ForecastOutage): string {
+  if (commitsWait)
+    return `${resource}, whose commits would wait ${duration === null ? "until a standby is back" : rangeText(duration)}`;
   const which = {
     service: "",
     instance: ` its instance on ${from},`,

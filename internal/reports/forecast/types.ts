@@ -35,6 +35,8 @@ export interface ForecastOutage {
   duration: Duration | null;
   /** The resource is renamed, and comes back under this name. */
   returnsAs?: string;
+  /** A primary runs, but takes no writes, because no standby acknowledges them. */
+  commitsWait?: true;
 }
 
 /** Where a primitive runs, with all its instances. */

@@ -83,6 +83,10 @@ export const Forecast = z
           .nullable()
           .describe("The node that takes over; null if the service would not come back"),
         duration: z.object({ expectedMs: z.number(), longestMs: z.number() }).nullable(),
+        commitsWait: z
+          .literal(true)
+          .exactOptional()
+          .describe("The primary would run, but take no writes for want of a standby"),
       }),
     ),
     placement: z.array(z.object({ resource: z.string(), nodes: texts, promoted: texts })),

@@ -1,5 +1,6 @@
 /** Which of the triggers took a service down. */
 
+import { messageOf } from "../../foundations/events/mod.ts";
 import { type Message, mentions, say } from "../../foundations/messages/mod.ts";
 import { blame } from "./blame.ts";
 import type { Decision } from "./decisions.ts";
@@ -39,6 +40,13 @@ export class Causes {
     if (ending.how === "loss") return ofLoss(ending.loss, this.#facts);
     if (ending.how === "power-cut") return ofPowerCut(ending.cut);
     if (ending.how === "check") return ofLine(ending.line, this.#facts)!;
+    if (ending.how === "commits")
+      return {
+        atMs: ending.line.atMs,
+        message: messageOf(ending.line.event),
+        remedy: [say("commits-wait.next")],
+        isFault: true,
+      };
     if (ending.how === "unseen") return ofUnseen(gap);
     if (ending.how === "boot") return ofBoot(gap, this.#facts);
     return ending.operation.phase === "failed" ? ofFailure(ending.operation) : this.#ofStop(gap);

@@ -17,7 +17,7 @@ import type { EventKind, TimelineEvent } from "./types.ts";
 const TOPICS: [EventKind, ClusterEvent["kind"][]][] = [
   ["log", ["transition-calculated", "action-initiated", "transition-ended"]],
   ["failure", ["check-changed", "service-killed"]],
-  ["change", ["attribute-changed", "ticket-changed", "file-changed"]],
+  ["change", ["attribute-changed", "commits-changed", "ticket-changed", "file-changed"]],
   [
     "fencing",
     [

@@ -9,6 +9,7 @@ import { confirmsStopped, type Operation, showsPromoted, showsUp } from "./opera
 import { type OtherInstances, otherInstancesOf } from "./other-instances.ts";
 import type { PowerCut } from "./power-cuts.ts";
 import type { Instance, Snapshot } from "./snapshot.ts";
+import { waitingCommits } from "./waiting-commits.ts";
 
 /** How the last instance ended. `unseen`: it was found stopped; `boot`: it was gone when its node came back. */
 export type Ending =
@@ -16,6 +17,7 @@ export type Ending =
   | { how: "loss"; loss: Loss }
   | { how: "power-cut"; cut: PowerCut }
   | { how: "check"; line: Line }
+  | { how: "commits"; line: LineOf<"commits-changed"> }
   | { how: "unseen" }
   | { how: "boot" };
 
@@ -94,7 +96,7 @@ export function gapsOf(facts: Facts): Gap[] {
       tracker.keptRunning(step, facts);
     } else cameBack(step);
   }
-  return tracker.gaps.sort((a, b) => a.fromMs - b.fromMs);
+  return [...tracker.gaps, ...waitingCommits(facts)].sort((a, b) => a.fromMs - b.fromMs);
 }
 
 /** What was started before the logs begin. */

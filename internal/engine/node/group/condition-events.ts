@@ -37,12 +37,28 @@ export function* attributeEvents(before: Element, after: Element): Iterable<Clus
   for (const [change, isLast] of attributeChanges(before, after)) {
     if (isLast) continue;
     const { name, from, to } = change;
+    yield* commitEvents(change);
     inRules ??= attributesInRules(after);
     const endsPromotion =
       name.startsWith("master-") && allowsPromotion(from) && !allowsPromotion(to);
     if (endsPromotion || inRules.has(name) || name === "standby" || name.startsWith("#health"))
       yield change;
   }
+}
+
+/** The values of the attribute `ID-lag` on the node of a primary of ocf:muster:postgresql. */
+const COMMITS = new Map<string | null, EventOf<"commits-changed">["state"]>([
+  ["primary", "served"],
+  ["commits-wait", "waiting"],
+  ["alone", "alone"],
+]);
+
+function commitEvents({ node, name, from, to }: AttributeChange): ClusterEvent[] {
+  const [resource, state] = [/^(.+)-lag$/.exec(name)?.[1], COMMITS.get(to)];
+  // That a new primary has a standby is no news.
+  if (resource === undefined || state === undefined || (state === "served" && !COMMITS.has(from)))
+    return [];
+  return [{ kind: "commits-changed", resource, node, state }];
 }
 
 /** Pacemaker's line for each fail count that has changed. Log watchers search for it. */

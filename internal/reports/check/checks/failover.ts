@@ -27,7 +27,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     basis: "computed",
     severity: "critical",
     trait: "one-failure",
-    *find({ cluster, failure, after, warnings }) {
+    *find({ cluster, failure, after, warnings, leavesCommitsWaiting }) {
       const { kind, subject } = failure;
       // The finding about the maintenance says that the cluster recovers nothing there.
       if (kind !== "node" || cluster.members.some(({ maintenance }) => maintenance)) return;
@@ -42,7 +42,9 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
         [...lost, ...lostTops].includes(resource),
       );
       const cause =
-        unfit.length === 0 && warnings.every(({ code }) => code === "promotes-stale")
+        unfit.length === 0 &&
+        !leavesCommitsWaiting &&
+        warnings.every(({ code }) => code === "promotes-stale")
           ? explained(cluster, after, { ...failure, lost })
           : {
               causes: [
@@ -59,6 +61,9 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
         detail: joined("sentences", warnings.map(warningMessage)),
         effect: say("no-failover.until-back", { subject }),
         ...cause,
+        ...(leavesCommitsWaiting && {
+          next: say("commits-wait.after-failure"),
+        }),
         ...(unfit.length > 0 && {
           next: say("no-failover.repair-nodes", {
             nodes: nameList([...new Set(unfit.map(({ node }) => node))]),

@@ -4,6 +4,8 @@ import { objections, snapshotOf } from "../../../../internal/administration/work
 import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
 import { english } from "../../../../internal/foundations/messages/mod.ts";
 import type { Element } from "../../../../internal/foundations/xml/mod.ts";
+import { singleFailures } from "../../../../internal/reports/check/failures.ts";
+import { clusterOf } from "../../../../internal/reports/check/mod.ts";
 import {
   ClusterCopy,
   forecastOf,
@@ -111,4 +113,42 @@ test.each(MAINTENANCES)("the order for a maintenance of %s warns of that", (_, b
   ]);
   expect(warnings(database("when-possible", "alone"))).toEqual([]);
   expect(warnings(database("false"))).toEqual([]);
+});
+
+/** What `muster check` predicts for the death of node1 and of node2. */
+function predicted(copy: ClusterCopy): string[] {
+  const cluster = clusterOf({ cib: copy.cib, conf: null, options: TIME });
+  const deaths = [...singleFailures(cluster)]
+    .map(({ failure }) => failure)
+    .filter(({ kind }) => kind === "node");
+  return deaths
+    .slice(0, 2)
+    .map(({ interrupted, lost }) =>
+      lost.length > 0 ? "lost" : interrupted.length > 0 ? "interrupted" : "serves",
+    );
+}
+
+test.each([
+  ["when-possible", "primary", ["interrupted", "interrupted"]],
+  ["when-possible", "alone", ["lost", "serves"]],
+  ["true", "primary", ["lost", "lost"]],
+  ["false", "primary", ["interrupted", "serves"]],
+])("the check's prediction for synchronous=%s, and the lag %s", (synchronous, lag, expected) => {
+  expect(predicted(database(synchronous, lag))).toEqual(expected);
+});
+
+test("the commits wait for as long as the fencing takes, and for good if it fails", () => {
+  const copy = database("when-possible");
+  const fencing = { expectedMs: 30_000, longestMs: 60_000 };
+  copy.journal.fencingTime = () => fencing;
+  copy.loseNode("node2");
+  const waits = (each: ClusterCopy) =>
+    forecastOf(each).outages.filter(({ commitsWait }) => commitsWait);
+  expect(waits(copy)).toMatchObject([{ resource: "db", to: "node1", duration: fencing }]);
+  const unfenced = new ClusterCopy(database("when-possible").cib, {
+    ...TIME,
+    canFence: () => false,
+  });
+  unfenced.loseNode("node2");
+  expect(waits(unfenced)).toMatchObject([{ resource: "db", to: null }]);
 });

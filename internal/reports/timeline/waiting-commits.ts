@@ -1,0 +1,73 @@
+/** The times in which a primary of ocf:muster:postgresql ran, but took no writes for want of a standby. */
+import type { Facts } from "./facts.ts";
+import type { Ending, Gap } from "./gaps.ts";
+import { is, type LineOf } from "./line.ts";
+
+/** The primary's agent speaks within this time after a standby has gone, or its node has been fenced. */
+const NOTICE_MS = 70_000;
+
+export function waitingCommits(facts: Facts): Gap[] {
+  const changes = facts.lines.filter((line) => is(line, "commits-changed"));
+  return [...Map.groupBy(changes, ({ event }) => event.resource).values()].flatMap((own) =>
+    own.flatMap((line, at) => gapAt(line, own[at - 1], own[at + 1], facts) ?? []),
+  );
+}
+
+type Change = LineOf<"commits-changed">;
+
+/**
+ * The agent cannot tell a standby that has fallen silent from a slow one, and may say nothing until it goes on alone. So the
+ * wait counts from the standby's end.
+ */
+function gapAt(
+  line: Change,
+  last: Change | undefined,
+  next: Change | undefined,
+  facts: Facts,
+): Gap | null {
+  const { resource, node, state } = line.event;
+  const own = facts.operations.filter((each) => each.resource === resource);
+  const promotion = own.findLast(({ task, atMs }) => task === "promote" && atMs <= line.atMs);
+  const upMs = Math.max(promotion?.atMs ?? 0, last?.atMs ?? 0);
+  const hasWaited = last?.event.state === "waiting" && last.atMs === upMs;
+  if (state === "served" || hasWaited) return null;
+  const isFresh = ({ atMs }: { atMs: number }): boolean =>
+    atMs <= line.atMs && line.atMs - atMs < NOTICE_MS;
+  const fenced = facts.lines.flatMap((each) =>
+    is(each, "fencing-ended") && isFresh(each) ? each.event.node : [],
+  );
+  const loss = facts.losses.findLast(
+    (each) =>
+      each.node !== node &&
+      each.atMs >= upMs &&
+      each.atMs <= line.atMs &&
+      (isFresh(each) || fenced.includes(each.node)),
+  );
+  const gap = { resource, promoted: true, node, upMs, after: node };
+  const fromMs = loss ? Math.max(loss.silentMs, upMs) : line.atMs;
+  if (state === "alone")
+    return loss ? { ...gap, fromMs, toMs: line.atMs, ending: { how: "loss", loss } } : null;
+  const operation = own.findLast(
+    (each) => each.node !== node && each.task === "stop" && each.atMs >= upMs && isFresh(each),
+  );
+  const ending: Ending = loss
+    ? { how: "loss", loss }
+    : operation
+      ? { how: "operation", operation }
+      : { how: "commits", line };
+  // Once the primary itself goes, its absence is a gap like any other.
+  const toMs = Math.min(
+    next?.atMs ?? Infinity,
+    own.find(
+      ({ task, phase, atMs, node: where }) =>
+        where === node &&
+        atMs > line.atMs &&
+        (phase === "failed" || task === "demote" || task === "stop"),
+    )?.atMs ?? Infinity,
+    facts.losses.find((each) => each.node === node && each.atMs > line.atMs)?.atMs ?? Infinity,
+    facts.powerCuts.find(({ knownMs }) => knownMs > line.atMs)?.knownMs ?? Infinity,
+  );
+  return toMs === Infinity
+    ? { ...gap, fromMs, toMs: null, after: null, ending }
+    : { ...gap, fromMs, toMs, ending };
+}
