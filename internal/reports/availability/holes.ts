@@ -1,6 +1,13 @@
 /** The times in which each resource ran nowhere. The timeline knows those that it saw begin; the others are added here. */
 import { say } from "../../foundations/messages/mod.ts";
-import { type Downtime, downtimesOf, is, type Operation, showsUp } from "../timeline/mod.ts";
+import {
+  type Downtime,
+  downtimesOf,
+  is,
+  type Line,
+  type Operation,
+  showsUp,
+} from "../timeline/mod.ts";
 import type { Scene } from "./scene.ts";
 import { type Role, roleKey } from "./setups.ts";
 import type { Condition } from "./spans.ts";
@@ -56,6 +63,15 @@ function foundMs(role: Role, sinceMs: number, { watches }: Scene): number {
   return watches.find((watch) => watch.fromMs > sinceMs && finds(watch, role))?.fromMs ?? Infinity;
 }
 
+/** No operation shows the end of a database's wait for a standby. */
+function commitsGoOnMs({ resource }: Role, sinceMs: number, { facts }: Scene): number {
+  const isEnd = (line: Line): boolean =>
+    is(line, "commits-changed") &&
+    line.event.resource === resource &&
+    line.event.state !== "waiting";
+  return facts.lines.find((line) => line.atMs >= sinceMs && isEnd(line))?.atMs ?? Infinity;
+}
+
 function seenHoles(role: Role, downtimes: Downtime[], isCarried: boolean, scene: Scene): Hole[] {
   // An older one that was not carried over has been corrected.
   const counts = ({ fromMs }: Downtime): boolean =>
@@ -79,7 +95,12 @@ function unseenHoles(
     // A new engine knows of nothing until its probes have answered.
     const upMs =
       up?.task === "monitor" && condition === FOUND_DOWN ? fromMs : (up?.atMs ?? Infinity);
-    return { fromMs, toMs: Math.min(upMs, foundMs(role, fromMs - leadMs, scene)), condition };
+    const toMs = Math.min(
+      upMs,
+      foundMs(role, fromMs - leadMs, scene),
+      commitsGoOnMs(role, fromMs, scene),
+    );
+    return { fromMs, toMs, condition };
   };
   const holes = carried === undefined ? [] : [untilUp(scene.period.fromMs, carried)];
   // A node that returns saves the new configuration a little after it has seen what runs.

@@ -1,6 +1,8 @@
 /** A primary on node1 runs all the time, and is down for its clients while its commits wait. */
 import { expect, test } from "bun:test";
 import { attributeEvents } from "../../../../internal/engine/node/group/condition-events.ts";
+import { printXml } from "../../../../internal/foundations/xml/mod.ts";
+import { laneKey, observe } from "../../../../internal/reports/availability/mod.ts";
 import { ClusterCopy } from "../../../../internal/reports/forecast/mod.ts";
 import {
   downtimesOf,
@@ -8,7 +10,7 @@ import {
   incidentsOf,
   timelineFactsOf,
 } from "../../../../internal/reports/timeline/mod.ts";
-import { paperCluster, TIME } from "../../../harness/paper-cluster.ts";
+import { meta, paperCluster, promotableService, TIME } from "../../../harness/paper-cluster.ts";
 import { BEGIN_MS, NOW_MS, type Story, stored } from "./records.ts";
 
 const ended = (s: number, task: string, node: string): Story[number] => [
@@ -105,4 +107,31 @@ test("the engine records what the agent says of its commits, and no standby's la
     return [...attributeEvents(before, copy.cib)].map((event) => "state" in event && event.state);
   });
   expect(states).toEqual(["waiting", "served", "alone"]);
+});
+
+test("the availability counts a wait once, wherever a node's record of it was saved", () => {
+  const resources = `<clone id="db-clone">${meta("promotable=true")}${promotableService("db")}</clone>`;
+  const story: Story = [
+    [0, { kind: "engine-started", node: "node1", id: 1 }],
+    [0, { kind: "quorum", quorate: true, members: 2, hasDevice: false }],
+    [0, { kind: "snapshot", members: ["node1", "node2"], oldestMs: 0, instances: [] }],
+    ...RUNNING,
+    ...lost(138),
+    commits(139, "alone"),
+  ];
+  const records = { ...stored("node1", story), cib: printXml(paperCluster({ resources })) };
+  const witness = {
+    records,
+    facts: timelineFactsOf([records], NOW_MS),
+    aliveMs: NOW_MS,
+    present: null,
+  };
+  const downMs = [50, 120, 200].map((savedS) => {
+    const first = observe(witness, null, BEGIN_MS + savedS * 1000);
+    return [first, observe(witness, first.position, NOW_MS)]
+      .flatMap(({ lanes }) => lanes.get(laneKey("service", "db")) ?? [])
+      .filter(({ state, fromMs }) => state === "unplanned" && fromMs > BEGIN_MS + 10_000)
+      .reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  });
+  expect(downMs).toEqual([39_000, 39_000, 39_000]);
 });
