@@ -81,7 +81,7 @@ async function lostAddresses(node: string): Promise<{ lacks: string[]; has: stri
   return {
     lacks,
     has: own.flatMap(({ address, internal }) =>
-      internal || /^fe80:/.test(address) ? [] : address,
+      internal || address.startsWith("fe80:") ? [] : address,
     ),
   };
 }

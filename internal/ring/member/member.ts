@@ -207,7 +207,9 @@ export class Member {
     return this.#withAlone({ ...status, members: this.lastQuorum?.members ?? [], ring });
   }
 
-  #withAlone({ isAlone: _, ...status }: QuorumStatus): QuorumStatus {
+  #withAlone(given: QuorumStatus): QuorumStatus {
+    const status = { ...given };
+    delete status.isAlone;
     return this.alone.isInEffect ? { ...status, isAlone: true } : status;
   }
 
