@@ -26,6 +26,7 @@ const ECHO_HEAD_V6 = Buffer.from([128, 0, 0, 0]);
 const BROADCAST = Buffer.alloc(6, 0xff);
 /** ff02::1:ff00:0/104, the groups on which machines listen for questions about their IPv6 addresses. */
 const SOLICITED_GROUP = Buffer.from("ff0200000000000000000001ff", "hex");
+const PROBE = "0.0.0.0";
 const MOST_PACKETS = 1_000;
 
 let libc: ReturnType<typeof openLibc> | null = null;
@@ -57,6 +58,8 @@ export class NeighbourSocket {
   readonly #packet = Buffer.alloc(96);
   /** Who has answered the last question is asked directly, which spares the network a broadcast. */
   readonly #macs = new Map<string, Buffer>();
+  /** The sender's address in the last question for each floating address that had an answer. */
+  readonly #answeredTo = new Map<string, string>();
 
   /** Null without the right to open raw sockets. */
   static open(link: Link): NeighbourSocket | null {
@@ -86,14 +89,27 @@ export class NeighbourSocket {
     if (!link.isV6) libc!.bind(neighbours, this.#linkAddress(BROADCAST), LINK_ADDRESS_BYTES);
   }
 
-  /** Asks the whole network, since an address that floats may have another holder by now. False if nothing was sent. */
+  /**
+   * Asks the whole network, since an address that floats may have another holder by now. False if nothing was sent.
+   * With `arp_ignore=2`, a holder answers only a probe from 0.0.0.0 (RFC 5227), which proxy ARP may ignore. So both are
+   * sent, except right after an answer: switches limit the rate of ARP packets.
+   */
   askAll(address: string): boolean {
+    const { isV6, address: own = PROBE } = this.#link;
+    const group = Buffer.concat([SOLICITED_GROUP, addressBytes(address).subarray(13)]);
+    const known = this.#answeredTo.get(address);
+    this.#answeredTo.delete(address);
     this.#macs.delete(address);
-    return this.ask(address, Buffer.concat([SOLICITED_GROUP, addressBytes(address).subarray(13)]));
+    const senders = isV6 ? [own] : known === undefined ? [...new Set([own, PROBE])] : [known];
+    return senders.every((sender) => this.ask(address, group, sender));
   }
 
-  ask(neighbour: string, group?: Uint8Array): boolean {
-    const { isV6, address = "0.0.0.0" } = this.#link;
+  ask(
+    neighbour: string,
+    group?: Uint8Array,
+    sender: string = this.#link.address ?? PROBE,
+  ): boolean {
+    const { isV6 } = this.#link;
     const mac = Buffer.from(this.#link.mac.replaceAll(":", ""), "hex");
     const target = addressBytes(neighbour);
     if (target.length !== (isV6 ? 16 : 4)) return false;
@@ -107,7 +123,7 @@ export class NeighbourSocket {
     this.#macs.delete(neighbour);
     return send(
       this.#neighbours,
-      [ARP_REQUEST_HEAD, mac, addressBytes(address), Buffer.alloc(6), target],
+      [ARP_REQUEST_HEAD, mac, addressBytes(sender), Buffer.alloc(6), target],
       to,
     );
   }
@@ -122,10 +138,14 @@ export class NeighbourSocket {
 
   answers(neighbours: string[]): { heard: Set<string>; hasEcho: boolean } {
     const heard = new Set<string>();
-    const hear = (sender: Buffer, mac?: Buffer): void => {
+    const hear = (sender: Buffer, arp?: Buffer): void => {
       const neighbour = neighbours.find((each) => sender.equals(addressBytes(each)));
-      if (neighbour !== undefined) heard.add(neighbour);
-      if (neighbour !== undefined && mac !== undefined) this.#macs.set(neighbour, Buffer.from(mac));
+      if (neighbour === undefined) return;
+      heard.add(neighbour);
+      if (arp === undefined) return;
+      this.#macs.set(neighbour, Buffer.from(arp.subarray(8, 14)));
+      const isProbe = arp.subarray(24, 28).every((byte) => byte === 0);
+      this.#answeredTo.set(neighbour, isProbe ? PROBE : (this.#link.address ?? PROBE));
     };
     let hasEcho = false;
     for (const packet of this.#received(this.#icmp)) {
@@ -133,7 +153,7 @@ export class NeighbourSocket {
       else hasEcho ||= packet.subarray(-ECHO_ID.length).equals(ECHO_ID);
     }
     for (const packet of this.#link.isV6 ? [] : this.#received(this.#neighbours))
-      if (packet[7] === ARP_REPLY) hear(packet.subarray(14, 18), packet.subarray(8, 14));
+      if (packet[7] === ARP_REPLY) hear(packet.subarray(14, 18), packet);
     return { heard, hasEcho };
   }
 
