@@ -1,7 +1,11 @@
 /** Reads the command line of `muster init`, and asks at a terminal for what it lacks. */
 
 import { isIP } from "node:net";
-import type { Fencing, Wishes } from "../../internal/administration/init/mod.ts";
+import {
+  type Fencing,
+  USUAL_PAUSE_S,
+  type Wishes,
+} from "../../internal/administration/init/mod.ts";
 import { type Given, JOB_OPTIONS, UsageError } from "../../internal/command-support/program/mod.ts";
 import { devicesProblem } from "../../internal/engine/sbd/mod.ts";
 import { machineOf, PASSWORD_OPTION } from "../../internal/operations/setup/mod.ts";
@@ -29,6 +33,15 @@ export const OPTIONS = {
     multiple: true,
     description: "fence through this device; once for each device",
   },
+  "with-watchdog": {
+    type: "boolean",
+    description: "with --fence: fence by watchdog when the device fails; advised for guests",
+  },
+  pause: {
+    type: "string",
+    valueHint: "SECONDS",
+    description: `bear a machine's pause of this length (by default ${USUAL_PAUSE_S}); failovers take longer`,
+  },
   watchdog: {
     type: "string",
     valueHint: "PATH",
@@ -52,6 +65,11 @@ type Options = Given<typeof OPTIONS>;
 const PAIR_QUESTION = `A pair needs one of these to fence: the name of a third machine as arbitrator, the path of a
 shared disk, or a fence agent with its parameters. If no service will have data, type 'stateless': `;
 
+const WATCHDOG_QUESTION = `A fence device can die with its node, as a host does with its guest, and then nothing fails over.
+The watchdog can stand behind the device. With data on a shared disk, read 'muster help clouds' first.
+Fence by watchdog when the device fails? [y/N] `;
+const LONGEST_PAUSE_S = 120;
+
 export function readWishes(given: Options, ask: (prompt: string) => string | null): Wishes {
   const options = { ...given };
   const names =
@@ -65,6 +83,9 @@ export function readWishes(given: Options, ask: (prompt: string) => string | nul
     else if (answer === "stateless") options.stateless = true;
     else options.arbitrator = answer;
   }
+  const hasThirdVote = nodes.length > 2 || Boolean(options.arbitrator);
+  if (options.fence && hasThirdVote && options["with-watchdog"] === undefined)
+    options["with-watchdog"] = /^y(es)?$/i.test(ask(WATCHDOG_QUESTION)?.trim() ?? "");
   // One arbitrator can serve several clusters only if their names differ.
   const {
     name = `${nodes[0]!.name.split(".")[0]}-cluster`,
@@ -76,25 +97,47 @@ export function readWishes(given: Options, ask: (prompt: string) => string | nul
     throw new UsageError("--watchdog takes an absolute path");
   const provesWatchdogs = options["prove-watchdogs"] === true;
   if (provesWatchdogs && fencingOf(options).kind !== "watchdog")
-    throw new UsageError("--prove-watchdogs is for fencing by watchdog alone");
+    throw new UsageError("--prove-watchdogs is for fencing by watchdog");
   const third = isIP(arbitrator)
     ? { name: arbitrator, addresses: [arbitrator] }
     : arbitrator
       ? machineOf(arbitrator)
       : null;
   const fencing = fencingOf(options);
-  const wishes = { name, nodes, arbitrator: third, fencing, watchdog, provesWatchdogs };
-  const canFence = nodes.length > 2 || third !== null;
-  return fencing.kind === "stateless" && canFence
+  const wishes = {
+    name,
+    nodes,
+    arbitrator: third,
+    fencing,
+    watchdog,
+    provesWatchdogs,
+    ...pauseOf(options),
+  };
+  return fencing.kind === "stateless" && hasThirdVote
     ? { ...wishes, fencing: { kind: "watchdog" }, isStateless: true }
     : wishes;
 }
 
-function fencingOf({ disk, fence, stateless, "no-fencing": none }: Options): Fencing {
+function pauseOf({ pause, stateless }: Options): Pick<Wishes, "pauseS"> {
+  if (pause === undefined) return {};
+  const pauseS = Math.ceil(Number(pause));
+  if (!(pauseS >= USUAL_PAUSE_S && pauseS <= LONGEST_PAUSE_S))
+    throw new UsageError(`--pause takes ${USUAL_PAUSE_S} to ${LONGEST_PAUSE_S} seconds`);
+  if (stateless)
+    throw new UsageError(
+      "--stateless gives a silent node up quickly, so it does not go with --pause",
+    );
+  return { pauseS };
+}
+
+function fencingOf(options: Options): Fencing {
+  const { disk, fence, stateless, "no-fencing": none, "with-watchdog": isBacked } = options;
+  if (isBacked && !fence)
+    throw new UsageError("--with-watchdog needs a device, which --fence names");
   if ([disk, fence, stateless, none].filter(Boolean).length > 1)
     throw new UsageError("choose one of --disk, --fence, --stateless and --no-fencing");
   if (stateless) return { kind: "stateless" };
-  if (fence) return { kind: "devices", devices: fence.map(deviceOf) };
+  if (fence) return { kind: isBacked ? "watchdog" : "devices", devices: fence.map(deviceOf) };
   if (!disk) return { kind: none ? "none" : "watchdog" };
   const problem = disk.every((path) => path.startsWith("/"))
     ? devicesProblem(disk)

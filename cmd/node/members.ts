@@ -52,15 +52,13 @@ export async function readMembers(): Promise<Members> {
 }
 
 function fencingOf({ working: { config }, facts }: Snapshot, disks: string[]): Fencing {
+  const devices = facts.resources
+    .flatMap(({ agent }) => /^stonith:([\w-]+)$/.exec(agent)?.slice(1) ?? [])
+    .filter((agent) => agent !== "fence_watchdog")
+    .map((agent) => [agent]);
   if (config.haveWatchdog)
-    return disks.length > 0 ? { kind: "disks", disks } : { kind: "watchdog" };
-  if (!config.fencingEnabled) return { kind: "none" };
-  return {
-    kind: "devices",
-    devices: facts.resources
-      .flatMap(({ agent }) => /^stonith:([\w-]+)$/.exec(agent)?.slice(1) ?? [])
-      .map((agent) => [agent]),
-  };
+    return disks.length > 0 ? { kind: "disks", disks } : { kind: "watchdog", devices };
+  return config.fencingEnabled ? { kind: "devices", devices } : { kind: "none" };
 }
 
 /** The step at the gate for work that takes a member out of the cluster. */

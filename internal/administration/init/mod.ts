@@ -19,9 +19,11 @@ export {
   stepLine,
   stepsOf,
   UNPROVEN_NOTE,
+  USUAL_PAUSE_S,
 } from "./steps.ts";
 export { survivalNote } from "./survival.ts";
 export {
+  devicesIn,
   type Fencing,
   MachineReport,
   type Machines,

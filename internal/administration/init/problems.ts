@@ -3,7 +3,13 @@
 import { isBoardAgent } from "../../engine/fencer/mod.ts";
 import { MOST_SKEW_MS, shell } from "../../foundations/base/mod.ts";
 import type { Stage } from "./stage.ts";
-import type { MachineReport, Machines, PortReport, Wishes } from "./types.ts";
+import {
+  devicesIn,
+  type MachineReport,
+  type Machines,
+  type PortReport,
+  type Wishes,
+} from "./types.ts";
 
 export type Problem = [what: string, fix: string];
 
@@ -29,9 +35,11 @@ export function* wishProblems({ nodes, arbitrator, fencing }: Wishes): Generator
   if (fencing.kind === "watchdog" && nodes.length === 2 && !arbitrator)
     yield [
       "Two nodes cannot fence by watchdog alone: the loss of one would reset the other.",
-      "Add --arbitrator HOST, --disk PATH or --fence 'AGENT NAME=VALUE...'. See 'muster help fencing'. If no service will have data, --stateless needs none of these; see 'muster help two-nodes'.",
+      fencing.devices
+        ? "Add --arbitrator HOST, or leave out --with-watchdog."
+        : "Add --arbitrator HOST, --disk PATH or --fence 'AGENT NAME=VALUE...'. See 'muster help fencing'. If no service will have data, --stateless needs none of these; see 'muster help two-nodes'.",
     ];
-  if (fencing.kind === "devices") yield* deviceProblems(fencing.devices);
+  yield* deviceProblems(devicesIn(fencing));
 }
 
 /** A device that names no nodes is used for all. If it resets the wrong machine, a service runs twice. */

@@ -21,15 +21,20 @@ export function attemptOf({
   fencing,
   watchdog,
   isStateless,
+  pauseS,
 }: Wishes): Attempt {
   const method =
     fencing.kind === "devices"
       ? fencing.kind
-      : [fencing, watchdog, ...(isStateless ? ["stateless"] : [])];
+      : [
+          fencing.kind === "watchdog" ? { kind: fencing.kind } : fencing,
+          watchdog,
+          ...(isStateless ? ["stateless"] : []),
+        ];
   const disks = fencing.kind === "disks" ? fencing.disks : [];
   return {
     cluster: name,
-    shape: JSON.stringify([nodes, arbitrator, method]),
+    shape: JSON.stringify([nodes, arbitrator, method, ...(pauseS ? [pauseS] : [])]),
     disks,
     finished: false,
   };

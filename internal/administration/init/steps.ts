@@ -1,15 +1,17 @@
 /** The pcs commands that build the cluster. Those from the start onwards can be repeated without harm. */
 
-import { DEFAULT_WATCHDOG } from "../../engine/sbd/mod.ts";
+import { DEFAULT_WATCHDOG, leaseMs, waitAfterLossMs } from "../../engine/sbd/mod.ts";
 import { shellWords } from "../../foundations/base/mod.ts";
 import { defaultTimers, type TotemTimers } from "../../foundations/corosync-conf/mod.ts";
 import { isPasswordName, MASK } from "../../foundations/secrets/mod.ts";
 import { neededSyncMs } from "../../ring/qdevice/mod.ts";
 import type { Stage } from "./stage.ts";
-import type { Machines, Wishes } from "./types.ts";
+import { devicesIn, type Machines, type Wishes } from "./types.ts";
 
 /** Twice SBD's default, because hypervisors pause their guests for snapshots and migrations. */
 const SHORTEST_WATCHDOG_S = 10;
+/** The pause that the default timers bear. A longer one adds as much to the watchdog's timeout. */
+export const USUAL_PAUSE_S = 6;
 const START_LIMIT_S = 300;
 /**
  * A silent node is lost after 2.2 s. A hiccup of the network then stops or moves services, which costs little without data.
@@ -76,10 +78,16 @@ function pcs(line: string, ...more: string[]): Step {
   return { words: [...line.split(" "), ...more] };
 }
 
-function timersOf({ nodes, fencing, isStateless }: Wishes): TotemTimers {
+/** A node is lost after `token` and `consensus`, which is 2.2 times `token`. A tenth of that is left for its return. */
+function tokenMsOf({ pauseS }: Wishes): number | undefined {
+  return pauseS && 500 * pauseS;
+}
+
+function timersOf(wishes: Wishes): TotemTimers {
+  const { nodes, fencing, isStateless } = wishes;
   if (isStateless) return defaultTimers(nodes.length, 0, STATELESS_TOKEN_MS);
-  const byWatchdog = fencing.kind === "watchdog";
-  return defaultTimers(nodes.length, byWatchdog ? WATCHDOG_COEFFICIENT_MS : undefined);
+  const coefficientMs = fencing.kind === "watchdog" ? WATCHDOG_COEFFICIENT_MS : undefined;
+  return defaultTimers(nodes.length, coefficientMs, tokenMsOf(wishes));
 }
 
 function setupSteps(wishes: Wishes, stage: Stage): Step[] {
@@ -90,9 +98,12 @@ function setupSteps(wishes: Wishes, stage: Stage): Step[] {
       ...each.addresses.slice(0, most).map((address) => `addr=${address}`),
     ]);
   const byWatchdog = fencing.kind === "watchdog";
-  const token = wishes.isStateless
-    ? [`token=${STATELESS_TOKEN_MS}`, "token_coefficient=0"]
-    : [`token_coefficient=${WATCHDOG_COEFFICIENT_MS}`];
+  const tokenMs = wishes.isStateless ? STATELESS_TOKEN_MS : tokenMsOf(wishes);
+  const coefficientMs = wishes.isStateless ? 0 : WATCHDOG_COEFFICIENT_MS;
+  const totem = [
+    ...(tokenMs ? [`token=${tokenMs}`] : []),
+    ...(byWatchdog ? [`token_coefficient=${coefficientMs}`] : []),
+  ];
   // pcs knows the arbitrator by what corosync.conf calls it.
   const host = arbitrator ? [arbitrator.addresses[0] ?? arbitrator.name] : [];
   return [
@@ -102,10 +113,10 @@ function setupSteps(wishes: Wishes, stage: Stage): Step[] {
       name,
       ...listed(nodes),
       ...(fencing.kind === "stateless" ? STATELESS_PAIR : []),
-      ...(byWatchdog ? ["totem", ...token] : []),
+      ...(totem.length > 0 ? ["totem", ...totem] : []),
       ...(stage === "prepared" ? ["--force"] : []),
     ),
-    ...(arbitrator ? arbitratorSteps(arbitrator, byWatchdog ? timersOf(wishes) : null) : []),
+    ...(arbitrator ? arbitratorSteps(arbitrator, totem.length > 0 ? timersOf(wishes) : null) : []),
   ];
 }
 
@@ -122,7 +133,8 @@ export function arbitratorSteps(
 }
 
 function watchdogSeconds(wishes: Wishes): number {
-  return Math.max(SHORTEST_WATCHDOG_S, Math.ceil(timersOf(wishes).token / 1000) + 1);
+  const longerS = (wishes.pauseS ?? USUAL_PAUSE_S) - USUAL_PAUSE_S;
+  return Math.max(SHORTEST_WATCHDOG_S + longerS, Math.ceil(timersOf(wishes).token / 1000) + 1);
 }
 
 function softdogNodes({ nodes }: Wishes, machines: Machines): string[] {
@@ -155,6 +167,12 @@ function fencingSteps(wishes: Wishes, measuredMs: number): Step[] {
     ...pcs("stonith create", id, ...words),
     creates: id,
   });
+  const devices = devicesIn(fencing).map((words, at) => {
+    const hosts = words.some((word) => word.startsWith("pcmk_host_"))
+      ? []
+      : [`pcmk_host_list=${nodes.map(({ name }) => name).join()}`];
+    return create(`fence${at + 1}`, ...words, ...hosts);
+  });
   switch (fencing.kind) {
     case "none":
       return [pcs("property set stonith-enabled=false")];
@@ -170,21 +188,42 @@ function fencingSteps(wishes: Wishes, measuredMs: number): Step[] {
           `property set stonith-watchdog-timeout=${2 * Math.max(watchdogSeconds(wishes), Math.round(measuredMs / 1000))}`,
         ),
         pcs("property set watchdog-lease=true", ...(wishes.isStateless ? ["stateless=true"] : [])),
+        ...devices,
       ];
     case "disks":
       return [create("sbd", "fence_sbd", `devices=${fencing.disks.join()}`)];
     case "devices":
-      return fencing.devices.map((words, at) => {
-        const hosts = words.some((word) => word.startsWith("pcmk_host_"))
-          ? []
-          : [`pcmk_host_list=${nodes.map(({ name }) => name).join()}`];
-        return create(`fence${at + 1}`, ...words, ...hosts);
-      });
+      return devices;
   }
 }
 
 /** What the user has to know about the chosen method. */
 export function fencingNotes(wishes: Wishes, machines: Machines): string[] {
+  return [...methodNotes(wishes, machines), ...(wishes.pauseS ? [pauseNote(wishes)] : [])];
+}
+
+function pauseNote(wishes: Wishes): string {
+  const { fencing, arbitrator, pauseS } = wishes;
+  const { token: tokenMs, consensus: consensusMs } = timersOf(wishes);
+  const [lostMs, watchdogMs] = [tokenMs + consensusMs, 1000 * watchdogSeconds(wishes)];
+  const deviceSyncMs = arbitrator ? neededSyncMs(consensusMs) : 0;
+  const leftMs = leaseMs(watchdogMs, { tokenMs, consensusMs, deviceSyncMs }) - lostMs;
+  const after = (proof: number | null): number =>
+    Math.round(
+      (lostMs + waitAfterLossMs(leftMs, proof, { watchdogMs, fullMs: 2 * watchdogMs })) / 1000,
+    );
+  const seconds = Math.round(lostMs / 1000);
+  const costs = [
+    ...(devicesIn(fencing).length > 0 ? [`${seconds} s and the fence device's time`] : []),
+    ...(fencing.kind === "watchdog"
+      ? [`${after(watchdogMs)} s by watchdog, or ${after(null)} s until the watchdogs are proven`]
+      : []),
+    ...(fencing.kind === "disks" ? [`${seconds + (2 * watchdogMs) / 1000} s or more`] : []),
+  ];
+  return `The cluster bears a pause of ${pauseS} s, so it counts a silent node as lost only after ${seconds} s. A failover then takes about ${costs.join("; ") || `${seconds} s`}.`;
+}
+
+function methodNotes(wishes: Wishes, machines: Machines): string[] {
   const { kind } = wishes.fencing;
   if (kind === "devices") return [];
   if (kind === "stateless")
@@ -197,6 +236,11 @@ export function fencingNotes(wishes: Wishes, machines: Machines): string[] {
       "Fencing is OFF, as you asked. A service can then run twice and damage its data. Use this only for tests.",
     ];
   const soft = softdogNodes(wishes, machines);
+  if (devicesIn(wishes.fencing).length > 0)
+    return [
+      "Fencing is through the device first, and by watchdog if the device fails, as when a host dies with its guest. " +
+        "A guest that is paused while its hypervisor does not answer can then run its services twice for a moment, which can destroy a file system on a shared disk. See 'muster help clouds'.",
+    ];
   return [
     kind === "watchdog"
       ? `Fencing is by watchdog: a node is reset if it hangs for ${watchdogSeconds(wishes)} s, or loses the majority and cannot stop its services in about that time.`
@@ -211,7 +255,7 @@ export function fencingNotes(wishes: Wishes, machines: Machines): string[] {
       ? []
       : [
           `On ${soft.join(", ")}, the watchdog is the kernel's softdog. It cannot reset a kernel that is frozen or a virtual machine that is paused. ` +
-            "If such a machine resumes, its services run twice for some seconds. Where that can damage data, fence through the hypervisor ('muster help fencing').",
+            "If such a machine resumes, its services run twice for some seconds. Where that can damage data, fence through the hypervisor ('muster help clouds').",
         ]),
   ];
 }

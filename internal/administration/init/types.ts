@@ -6,10 +6,16 @@ export const PORTS = { pcsd: 2224, arbitrator: 5403, ring: 5405 } as const;
 
 export type Fencing =
   /** `stateless`: a pair that has no fencing by choice, and so runs nothing with data. */
-  | { kind: "watchdog" | "stateless" | "none" }
+  | { kind: "stateless" | "none" }
+  /** The cluster tries the `devices` first, and waits for the watchdog when they have failed. */
+  | { kind: "watchdog"; devices?: string[][] }
   | { kind: "disks"; disks: string[] }
   /** Each device is an agent's name, followed by its parameters. */
   | { kind: "devices"; devices: string[][] };
+
+export function devicesIn(fencing: Fencing): string[][] {
+  return ("devices" in fencing && fencing.devices) || [];
+}
 
 /** The cluster that the user has asked for. */
 export interface Wishes {
@@ -22,6 +28,8 @@ export interface Wishes {
   watchdog: string | null;
   /** With a third machine, a cluster for services without data fences by watchdog, and gives a silent node up sooner. */
   isStateless?: boolean;
+  /** The longest pause of a machine that must cause no failover, in seconds. */
+  pauseS?: number;
   /** Each machine may be reset once, to prove its watchdog. */
   provesWatchdogs?: boolean;
 }

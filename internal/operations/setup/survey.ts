@@ -1,8 +1,10 @@
 /** Logs in to all machines and looks at them. Nothing is stored, so a problem leaves nothing behind here. */
+
 import type { z } from "zod";
 import {
   type Attempt,
   addressesOf,
+  devicesIn,
   MachineReport,
   type Machines,
   machineProblems,
@@ -63,11 +65,9 @@ async function examine(access: NodeAccess, asked: Wishes, password: string): Pro
     watchdog: asked.watchdog ?? DEFAULT_WATCHDOG,
     disks: fencing.kind === "disks" ? fencing.disks : [],
     agents:
-      fencing.kind === "devices"
-        ? [...new Set(fencing.devices.map(([agent]) => agent!))]
-        : fencing.kind === "disks"
-          ? ["fence_sbd"]
-          : [],
+      fencing.kind === "disks"
+        ? ["fence_sbd"]
+        : [...new Set(devicesIn(fencing).map(([agent]) => agent!))],
   };
   const reports = everyMachine(asked).map(async (machine) => {
     const host = await logIn(access, machine, password, problems);

@@ -250,3 +250,34 @@ test.each(["web-service", "postgresql", "galera", "openstack"])(
     for (const id of ids) expect(JSON.stringify([constraints, tags])).not.toContain(`"${id}"`);
   },
 );
+
+const DEVICE = ["--fence", "fence_pve ip=host"];
+const lines = (wishes: ReturnType<typeof wishesOf>) =>
+  stepsOf(wishes, machines(), "blank").map(stepLine).join();
+
+test("the watchdog stands behind a device only on request", () => {
+  expect(lines(wishesOf(THREE, ...DEVICE))).not.toContain("watchdog");
+  const both = wishesOf(`${THREE} --with-watchdog`, ...DEVICE);
+  expect(lines(both)).toMatch(
+    /sbd enable.*watchdog-lease=true,pcs stonith create fence1 fence_pve/,
+  );
+  expect(readWishes(parseWords([...THREE.split(" "), ...DEVICE], OPTIONS), () => "y")).toEqual(
+    both,
+  );
+  expect([...wishProblems(wishesOf("a b --with-watchdog", ...DEVICE))][0]![1]).toContain(
+    "--arbitrator",
+  );
+  expect(() => wishesOf(`${THREE} --with-watchdog`)).toThrow("needs a device");
+});
+
+test("a pause gives the timers, and its price is named", () => {
+  const usual = wishesOf(`${THREE} --pause 6`);
+  expect(lines(usual).replace("token=3000 ", "")).toBe(lines(wishesOf(THREE)));
+  // The manual works this failover through: 21 s with proven watchdogs, and 31 s without.
+  expect(fencingNotes(usual, machines()).at(-1)).toMatch(/about 2[01] s by watchdog, or 3[01] s/);
+  expect(lines(wishesOf("a b --arbitrator c --pause 30"))).toMatch(
+    /token=15000 .*sync_timeout=.*SBD_WATCHDOG_TIMEOUT=34/,
+  );
+  for (const wrong of ["--pause 2", "--pause 10min", "--pause 30 --stateless"])
+    expect(() => wishesOf(`${THREE} ${wrong}`)).toThrow("--pause");
+});
