@@ -2,8 +2,10 @@
 import type { BuiltinAgents } from "../internal/host/agents/mod.ts";
 import ipaddr2 from "./heartbeat/IPaddr2.sh" with { type: "text" };
 import lib from "./lib.sh" with { type: "text" };
+import balancerPort from "./muster/balancer-port.sh" with { type: "text" };
 import postgresql from "./muster/postgresql.sh" with { type: "text" };
 import process from "./muster/process.sh" with { type: "text" };
+import providerAddress from "./muster/provider-address.sh" with { type: "text" };
 import attribute from "./pacemaker/attribute.sh" with { type: "text" };
 import clusterMon from "./pacemaker/ClusterMon.sh" with { type: "text" };
 import controld from "./pacemaker/controld.sh" with { type: "text" };
@@ -22,8 +24,10 @@ const script = (text: string): { script: string } => ({ script: `${lib}\n${text}
 
 export const builtinAgents: BuiltinAgents = {
   "ocf:heartbeat:IPaddr2": script(ipaddr2),
+  "ocf:muster:balancer-port": script(`${balancerPort}\n${process}`),
   "ocf:muster:postgresql": script(postgresql),
   "ocf:muster:process": script(process),
+  "ocf:muster:provider-address": script(`${providerAddress}\n${process}`),
   "ocf:pacemaker:ClusterMon": script(clusterMon),
   "ocf:pacemaker:Dummy": script(dummy),
   "ocf:pacemaker:HealthCPU": script(healthCpu),

@@ -38,6 +38,12 @@ export const commands: Record<string, Command> = {
     subcommand: true,
     steps: ["change"],
   },
+  "balancer-port": {
+    summary: "answers a load balancer, for the agent ocf:muster:balancer-port",
+    load: () => import("./agent/balancer-port.ts"),
+    subcommand: true,
+    internal: true,
+  },
   availability: {
     summary: "shows for how long each service did not serve, and why",
     load: () => import("./availability/main.ts"),

@@ -7,7 +7,9 @@ import {
   NFS_SAMPLES,
   nfsExample,
   readWishes,
+  routed,
   serviceExample,
+  withStandIns,
 } from "../../internal/administration/config-file/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
@@ -126,7 +128,8 @@ export const main = ownCommand({
       args: "[NAME] [KEY=VALUE...]",
       about: `Prints a commented file for 'muster apply', with this cluster's nodes and your values. Every example
 takes address=ADDRESS[/LENGTH][@INTERFACE][,...], nodes=NODE,... and prefix=NAME. A prefix is put before each id, so
-that a further service does not replace an earlier one.
+that a further service does not replace an earlier one. For a cloud or a rented server, every example
+also takes balancer-port=PORT[,...] and provider=PROGRAM; see 'muster help clouds'.
 
 The examples, with their further keys and defaults:
 
@@ -162,11 +165,14 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
     "address",
     "nodes",
     "prefix",
+    "balancer-port",
+    "provider",
     ...Object.keys(samples),
     ...choices,
     ...(example.takesFailover ? ["failover"] : []),
   ]);
-  const wishes = required(readWishes(values));
+  const asked = required(readWishes(values));
+  const wishes = withStandIns(asked);
   const { addresses, check = example.check, failover } = wishes;
   const cib = await makeEnvironment().cib.read();
   const configuration = cib.ok ? cib.value.first("configuration") : null;
@@ -196,14 +202,14 @@ async function printExample([name = "", ...words]: string[]): Promise<number> {
           warnings: isUnanswered ? [WHERE_ARE_DATA] : [],
         }
       : required(source(values, wishes, { nodes, agents }));
-  const file = example.adapt?.(text, nodes, values) ?? text;
+  const file = required(routed(example.adapt?.(text, nodes, values) ?? text, asked));
   addToResult({ text: file });
   out(file);
   // A service of the user's own may well have no address, and then no clients either.
   const isServer = addresses.length > 0 || !values.has("data");
   if (check === undefined && choices.includes("check") && isServer) complain(WITHOUT_CHECK);
   for (const warning of warnings) complain(`Warning: ${warning}`);
-  const taken = exampleIds(text).filter((id) => configuration?.byId(id));
+  const taken = exampleIds(file).filter((id) => configuration?.byId(id));
   if (taken.length > 0)
     complain(
       `Warning: The cluster already has ${taken.join(", ")}, and this file would change them. For a further service, add prefix=NAME`,

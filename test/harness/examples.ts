@@ -1,7 +1,12 @@
 /** Paper clusters of three nodes that run the examples' services. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readWishes, serviceExample } from "../../internal/administration/config-file/mod.ts";
+import {
+  readWishes,
+  routed,
+  serviceExample,
+  withStandIns,
+} from "../../internal/administration/config-file/mod.ts";
 import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { startedCluster } from "../../internal/reports/check/mod.ts";
 import { EMPTY_CIB, MemoryCluster } from "./config-file.ts";
@@ -16,9 +21,11 @@ resources: {fence: {agent: "stonith:fence_sandbox", parameters: {pcmk_host_list:
 export function serviceFile(line: string): string {
   const words = new Map(line.split(" ").map((word) => word.split("=") as [string, string]));
   const wishes = readWishes(words);
-  const built = wishes.ok ? serviceExample(words, wishes.value, SITE) : wishes;
-  if (!built.ok) throw new Error(built.error);
-  return built.value.text;
+  if (!wishes.ok) throw new Error(wishes.error);
+  const built = serviceExample(words, withStandIns(wishes.value), SITE);
+  const file = built.ok ? routed(built.value.text, wishes.value) : built;
+  if (!file.ok) throw new Error(file.error);
+  return file.value;
 }
 
 export function shippedFile(name: string): string {

@@ -64,8 +64,7 @@ export function fillExample(
   for (const [at, address] of addresses.entries())
     slots[at]!.value!.set("parameters", document.createNode(address, { flow: true }));
   return ok(
-    document
-      .toString({ lineWidth: 0, flowCollectionPadding: false })
+    printExample(document)
       .replace(/(?<=^ +)health-check:/m, check ? "$&" : "# $&")
       .replace(/^(resources:\n)\s*\n/m, "$1")
       .replace(/^(?=\w)/m, SCOPE),
@@ -94,7 +93,11 @@ function leaveOut(document: Document, resources: unknown[]): void {
     document.deleteIn(["constraints", "location"]);
 }
 
-function resourcesOf(document: Document, agent: RegExp): Pair<Scalar, YAMLMap>[] {
+export function printExample(document: Document): string {
+  return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+}
+
+export function resourcesOf(document: Document, agent: RegExp): Pair<Scalar, YAMLMap>[] {
   const found: Pair<Scalar, YAMLMap>[] = [];
   visit(document, {
     Pair(_, pair) {

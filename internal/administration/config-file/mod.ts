@@ -23,5 +23,6 @@ export {
   nfsExample,
   serviceExample,
 } from "./service/examples.ts";
+export { routed, withStandIns } from "./service/routed.ts";
 export { DATA_WORDS } from "./service/storage.ts";
 export { listOf, readWishes } from "./service/wishes.ts";

@@ -1,11 +1,15 @@
 /** Judges an order. It succeeds only if it has reached its aim, and nothing else has suffered from it. */
+import { isUnreached } from "../../engine/health/mod.ts";
+import { shell } from "../../foundations/base/mod.ts";
 import { serviceNamed } from "../../foundations/cib/mod.ts";
+import { english } from "../../foundations/messages/mod.ts";
 import {
   failuresSince,
   failureText,
   historyOf,
   type Operation,
   pendingOperations,
+  reachMessage,
   type ServiceState,
   serviceState,
 } from "../../reports/status/mod.ts";
@@ -87,7 +91,7 @@ export function judge(
     ? [...services.map(about), ...(order.about?.(now, ending.failed !== undefined) ?? [])]
     : [];
   const harms = harmsOf(preview, ending, started).map((text): Sentence => [text, false]);
-  const last = lastWords(now, preview, ending);
+  const last = [...unreached(before, now, preview), ...lastWords(now, preview, ending)];
   const tellsFailure = last.length > 0 || states.at(-1)?.[1] === false;
   const all = tellsFailure ? [...harms, ...states, ...last] : [...states, ...harms];
   // Whoever reads only the last line must not take a failure for a success.
@@ -97,6 +101,22 @@ export function judge(
   const concerned = [...preview.touched, ...services.flatMap(({ resources }) => resources)];
   const failures = ending.failures.filter(({ resource }) => concerned.includes(resource));
   return { ...ending, failures, services, sentences };
+}
+
+/** The addresses that the order has taken to a node where they are not reached. */
+function unreached(before: Snapshot, now: Snapshot, { touched }: Preview): Sentence[] {
+  return now.facts.resources.flatMap(({ id, reach }): Sentence[] => {
+    const earlier = before.facts.resources.find((each) => each.id === id)?.reach;
+    if (!touched.includes(id) || !reach || !isUnreached(reach) || !earlier || isUnreached(earlier))
+      return [];
+    const name = now.facts.services.find(({ resources }) => resources.includes(id))?.name ?? id;
+    const back = shell`muster move ${name} ${earlier.node}`;
+    const advice =
+      earlier.node === reach.node
+        ? ""
+        : ` It answered on ${earlier.node}, and '${back}' takes it back there.`;
+    return [[`Clients may NOT REACH ${name}: ${english(reachMessage(reach))}.${advice}`, false]];
+  });
 }
 
 function isSame(a: ServiceState | undefined, b: ServiceState): boolean {

@@ -14,7 +14,9 @@ import {
 import {
   amend,
   fencedSince,
+  firstOf,
   type Lock,
+  ReachWatch,
   type Snapshot,
   troubleSince,
   until,
@@ -87,6 +89,7 @@ class Run {
           throw new NotStarted(`not started: ${ran.error}. To go ahead all the same, add --force`);
       } else await this.#stages();
       await this.#wait((now) => this.#awaitedAgent(now), AGENT_MS);
+      if (!ending.failed) await this.#awaitReach();
       ending.isSettled = this.#last !== null;
     } catch (error) {
       if (!(error instanceof GivenUp)) throw error;
@@ -214,6 +217,21 @@ class Run {
         }
       await this.#wait(() => null, NOTICE_MS, undefined, NOTICE_MS / 2);
     }
+  }
+
+  /** It does not move the service back: that would switch a database twice, and a slow provider might then route to the wrong node. */
+  async #awaitReach(): Promise<void> {
+    const [site, touched] = [this.#site, new Set(this.#preview.touched)];
+    const watch = new ReachWatch(this.#before.working);
+    let hasTold = false;
+    const lacks = ({ working }: Snapshot): string | null => {
+      const all = watch.unproved(working, site.elapsedMs(), touched);
+      const why = firstOf(all.filter(({ code }) => code === "work.unreached"));
+      if (why !== null && !hasTold) site.print(`${why}. Waiting for the network to follow.`);
+      hasTold ||= why !== null;
+      return firstOf(all);
+    };
+    if (this.#last !== null && lacks(this.#last) !== null) await this.#wait(lacks, WATCH_MS);
   }
 
   /** An idle cluster may still wait for an agent's promotion score. */

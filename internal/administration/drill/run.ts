@@ -8,6 +8,7 @@ import {
   propertiesOf,
   setJobBans,
 } from "../../foundations/cib/mod.ts";
+import type { Message } from "../../foundations/messages/mod.ts";
 import { placementOf, stoppedSince } from "../../reports/forecast/mod.ts";
 import {
   firstOf,
@@ -149,7 +150,7 @@ export class Drill {
     if (now === null || mover.promoted) return null;
     const ids = new Set([mover, ...followers].flatMap(({ primitives }) => primitives));
     const unproved = new Watch(start.working).unproved(now.working, site.elapsedMs(), ids);
-    const miss = firstOf(unproved.filter(({ code }) => code === "work.not-healthy"));
+    const miss = firstOf(unproved.filter(isMiss));
     const isBack = ({ working }: Snapshot): boolean => nodeOf(mover, placementOf(working)) === from;
     if (miss === null || isBack(now)) return null;
     // After a failed start, the service has only just come to a third node.
@@ -222,7 +223,7 @@ export class Drill {
     const begunMs = this.#site.elapsedMs();
     const unproved: Lacks = ({ working }) => {
       const all = watch.unproved(working, this.#site.elapsedMs());
-      const unhealthy = firstOf(all.filter(({ code }) => code === "work.not-healthy"));
+      const unhealthy = firstOf(all.filter(isMiss));
       const seconds = Math.round((this.#site.elapsedMs() - begunMs) / 1000);
       // The outage that was printed has ended with the start, but clients may have to wait longer.
       if (unhealthy !== this.#unhealthy)
@@ -267,6 +268,10 @@ export class Drill {
     if (!met.ok) throw new DrillFailure(met.error);
     return met.value;
   }
+}
+
+function isMiss({ code }: Message): boolean {
+  return code === "work.not-healthy" || code === "work.unreached";
 }
 
 /** Changes when a node leaves the cluster, also if it is back already. */

@@ -5,6 +5,7 @@ export { mistakeInLost, replicatedServices } from "./going-alone.ts";
 export { amend, type Lock, type Runner, type Store, withLock } from "./lock.ts";
 export { keptTo, type Movable, movablesOf } from "./movable.ts";
 export { doubtsOf, WATCH_MS, Watch } from "./proof.ts";
+export { ReachWatch } from "./reach.ts";
 export {
   fencedSince,
   firstOf,

@@ -5,6 +5,7 @@ import { missMessage } from "../../foundations/events/mod.ts";
 import { type Message, say } from "../../foundations/messages/mod.ts";
 import { type CheckReport, checkReportsOf, liveNodes } from "../../reports/forecast/mod.ts";
 import { leavesUnknown } from "../../reports/status/mod.ts";
+import { ReachWatch } from "./reach.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** Long enough for the second run of a monitor with the usual interval of 10 s. */
@@ -45,6 +46,7 @@ export class Watch {
    */
   readonly #excused: Set<string>;
   readonly #watchMs: number;
+  readonly #reach: ReachWatch;
 
   constructor(before: WorkingSet, watchMs: number = WATCH_MS) {
     const all = instancesIn(before);
@@ -52,13 +54,14 @@ export class Watch {
     this.#sinceMs = new Map(all.map(({ key }) => [key, -Infinity]));
     this.#excused = new Set(failing.map(({ key }) => key));
     this.#watchMs = watchMs;
+    this.#reach = new ReachWatch(before);
   }
 
   /** What the primitives `ids`, or all, have yet to prove. */
   unproved(working: WorkingSet, nowMs: number, ids?: ReadonlySet<string>): Message[] {
     const all = instancesIn(working).filter(({ place }) => ids?.has(place.resource) ?? true);
     this.#sinceMs = new Map(all.map(({ key }) => [key, this.#sinceMs.get(key) ?? nowMs]));
-    return all.flatMap(({ key, place, reports, lacksReport }) => {
+    const own = all.flatMap(({ key, place, reports, lacksReport }) => {
       const open = reports.find(({ state }) => state !== "passing");
       if (open !== undefined && !(open.state === "failing" && this.#excused.has(key)))
         return say("work.not-healthy", { ...place, why: missMessage(open.miss) });
@@ -68,6 +71,8 @@ export class Watch {
         ? []
         : say("work.watching", place);
     });
+    const isUnhealthy = own.some(({ code }) => code === "work.not-healthy");
+    return isUnhealthy ? own : [...this.#reach.unproved(working, nowMs, ids), ...own];
   }
 }
 
@@ -82,6 +87,11 @@ export function* doubtsOf(
     .filter((id) => ids.includes(id));
   if (assumed.length > 0)
     yield `Whether clients can use ${[...new Set(assumed)].join(", ")}: without a health check, muster only watches for a failure for ${WATCH_MS / 1000} s on each node.`;
+  const unreached = facts.resources.flatMap(({ id, reach }) =>
+    ids.includes(id) && reach && (reach.state !== "reached" || reach.port === null) ? id : [],
+  );
+  if (unreached.length > 0)
+    yield `Whether clients can reach the service through ${unreached.join(", ")}: no other node has done so. See 'muster help clouds'.`;
   const single = facts.resources.flatMap(({ id, checks = [] }) =>
     ids.includes(id) && checks.filter(({ check }) => check === "service").length === 1 ? id : [],
   );

@@ -1,6 +1,8 @@
 /** The one way in which planned work waits. */
+import { isUnreached } from "../../engine/health/mod.ts";
 import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import type { Facts, Finding } from "../../reports/status/mod.ts";
+import { PROVIDER_MS } from "./reach.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 export const POLL_MS = 1_000;
@@ -49,6 +51,7 @@ export async function until<T extends { idle: boolean; facts?: Facts | undefined
     idle: withinMs,
     busy: LONGEST_STEP_MS,
     silent: Math.max(withinMs, LONGEST_SILENCE_MS),
+    rerouted: Math.max(withinMs, PROVIDER_MS),
   };
   for (let lackedMs = site.elapsedMs(); ; await site.pause(POLL_MS)) {
     const now = await site.look();
@@ -61,7 +64,10 @@ export async function until<T extends { idle: boolean; facts?: Facts | undefined
     const warmsUp = now?.facts?.resources.some(({ checks }) =>
       checks?.some(({ state }) => state === "starting"),
     );
-    const state = isStrict || (now?.idle && !warmsUp) ? "idle" : now === null ? "silent" : "busy";
+    const isRerouted = now?.facts?.resources.some(({ reach }) => isUnreached(reach));
+    let state: keyof typeof leftMs = now === null ? "silent" : "busy";
+    if (now?.idle && !warmsUp) state = isRerouted && withinMs > 0 ? "rerouted" : "idle";
+    if (isStrict) state = "idle";
     leftMs[state] -= passedMs;
     if (leftMs[state] <= 0) return err(lacking);
   }

@@ -3,6 +3,7 @@ import api from "../../../packaging/docs/api.md" with { type: "text" };
 import badNight from "../../../packaging/docs/bad-night.md" with { type: "text" };
 import booth from "../../../packaging/docs/booth.md" with { type: "text" };
 import check from "../../../packaging/docs/check.md" with { type: "text" };
+import clouds from "../../../packaging/docs/clouds.md" with { type: "text" };
 import clusterOptions from "../../../packaging/docs/cluster-options.md" with { type: "text" };
 import comingFromPacemaker from "../../../packaging/docs/coming-from-pacemaker.md" with {
   type: "text",
@@ -53,6 +54,7 @@ export const GUIDES: Record<string, string> = {
   "own-application": ownApplication,
   "two-nodes": twoNodes,
   fencing,
+  clouds,
   haproxy,
   "health-checks": healthChecks,
   "file-server": fileServer,

@@ -1,5 +1,5 @@
 import { assert, INFINITY_SCORE, parseScore } from "../../foundations/base/mod.ts";
-import { isAddressType, parseIntervalMs } from "../../foundations/cib/mod.ts";
+import { isAnnouncedBy, parseIntervalMs } from "../../foundations/cib/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 
 /** One action of a transition graph. */
@@ -232,5 +232,5 @@ export function noticeOf({ operation, parameters }: GraphAction, name: string): 
 }
 
 export function startsAddress({ operation, resource }: GraphAction): boolean {
-  return operation === "start" && isAddressType(resource?.type ?? "");
+  return operation === "start" && isAnnouncedBy(resource?.type ?? "");
 }

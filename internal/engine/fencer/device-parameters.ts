@@ -195,3 +195,8 @@ export function isBoardAgent(agent: string): boolean {
     agent,
   );
 }
+
+/** The agent asks the host on which the virtual machine runs, and not a manager of several hosts. */
+export function asksOneHost(agent: string): boolean {
+  return /^(fence_(virsh|virt|xvm|vbox)|external\/libvirt)$/.test(agent);
+}

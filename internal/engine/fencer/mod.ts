@@ -10,6 +10,7 @@ export { type FenceConfiguration, readConfiguration } from "./configuration.ts";
 export {
   actionTimeoutMs,
   agentInput,
+  asksOneHost,
   hasHost,
   hostCheck,
   inStaticList,

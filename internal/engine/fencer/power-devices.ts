@@ -1,12 +1,9 @@
 /** Which devices can tell whether a member has power. */
 import { isSbdAgent } from "../sbd/mod.ts";
 import { type FenceConfiguration, levelsFor } from "./configuration.ts";
-import { onlyObserves } from "./device-parameters.ts";
+import { asksOneHost, onlyObserves } from "./device-parameters.ts";
 import { devicesOf } from "./head-start.ts";
 import type { FenceAgentInfo, FenceDevice } from "./types.ts";
-
-/** These say "off" for a virtual machine that has just moved to another host, while it is briefly silent. */
-const ON_ONE_HYPERVISOR = /^(fence_(virsh|virt|xvm|vbox)|external\/libvirt)$/;
 
 export interface PowerCheckSetup {
   /** The devices that the asking node may use. */
@@ -51,7 +48,8 @@ export function countsOnFullWait({
 /** Agents for storage and switches cannot reboot, and their "off" says nothing about the machine. */
 function tellsPower(device: FenceDevice, info: FenceAgentInfo | null): boolean {
   if (info === null || isSbdAgent(device.agent) || device.skipsPowerCheck === true) return false;
-  if (ON_ONE_HYPERVISOR.test(device.agent) || "missing_as_off" in device.parameters) return false;
+  // One host says "off" for a virtual machine that has just moved to another, while it is briefly silent.
+  if (asksOneHost(device.agent) || "missing_as_off" in device.parameters) return false;
   if (device.unfences === true || info.automaticUnfence || info.onTarget) return false;
   return info.actions.includes("reboot") && info.actions.includes("status");
 }

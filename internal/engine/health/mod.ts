@@ -5,6 +5,19 @@
 export { AddressQuestions, QUESTION_MS, SILENCE_MS } from "./address-questions.ts";
 export { type Circumstances, NetworkJudge, ServiceJudge } from "./judges.ts";
 export { Neighbours } from "./neighbours.ts";
+export {
+  type Answer,
+  answerOf,
+  bestOf,
+  isUnreached,
+  parseNote,
+  printNote,
+  REACH_STATES,
+  REACH_TIMEOUT_MS,
+  type Reach,
+  type ReachNote,
+  reachOf,
+} from "./reach.ts";
 export { parseReport, printReport, type Report, SPARED, STATES } from "./report.ts";
 export {
   type Attempt,

@@ -1,6 +1,7 @@
 import { type FollowedAddress, type HealthCheck, PATIENCE_MS } from "../../foundations/cib/mod.ts";
 import { type Miss, meaningOf } from "../../foundations/events/mod.ts";
 import type { Cancel } from "../../foundations/ports/mod.ts";
+import { REACH_TIMEOUT_MS } from "./reach.ts";
 import { printReport, type Report } from "./report.ts";
 
 /** Time is counted in ticks, so a pause of this machine is not blamed on the service. */
@@ -15,6 +16,8 @@ const NETWORK_TIMEOUT_MS = 1_500;
  * How long it usually takes to notice that a network is lost, although the carrier is still there.
  */
 export const NETWORK_NOTICE_MS = NETWORK_TIMEOUT_MS + 2 * TICK_MS;
+
+const REACH_TIMES = { intervalMs: 10_000, timeoutMs: REACH_TIMEOUT_MS };
 
 const SILENT: Miss = { code: "silent", detail: "" };
 
@@ -41,7 +44,9 @@ export function missedForMs(
 export type Watch =
   | ({ kind: "service"; resource: string; addresses: string[] } & HealthCheck)
   /** Whenever `announcements` grows, the node tells its neighbours again that it has the address. */
-  | ({ kind: "network"; peers: string[]; announcements?: number } & FollowedAddress);
+  | ({ kind: "network"; peers: string[]; announcements?: number } & FollowedAddress)
+  /** Another node's address: see `reach.ts`. `retryMs` is the interval while it gives no good answer. */
+  | { kind: "reach"; ip: string; port: number | null; retryMs: number };
 
 /** An address that a node is to take over, and for which it asks meanwhile: see `address-questions.ts`. */
 export type Vacancy = { kind: "vacancy" } & FollowedAddress;
@@ -56,11 +61,26 @@ interface Open {
   isOverdue: boolean;
 }
 
+type Ticks = Record<"interval" | "retry" | "whileFailing" | "timeout" | "patience", number>;
+
+function ticksOf(watch: Watch): Ticks {
+  const check = watch.kind === "service" ? watch : null;
+  const times = watch.kind === "reach" ? REACH_TIMES : check;
+  const ticks = (ms: number): number => Math.ceil(ms / TICK_MS);
+  const interval = ticks(times?.intervalMs ?? TICK_MS);
+  const timeout = ticks(times?.timeoutMs ?? NETWORK_TIMEOUT_MS);
+  const retry = Math.ceil(Math.min(interval / 2, timeout / 5));
+  const patience = check ? ticks(longestWaitMs(check)) : 0;
+  const usual = check?.isFollowed ? interval : Math.max(retry, Math.min(interval, FAILING_TICKS));
+  const whileFailing = watch.kind === "reach" ? ticks(watch.retryMs) : usual;
+  return { interval, retry, whileFailing, timeout, patience };
+}
+
 /** Repeats a check, and tells of changes: passing, doubtful, failing or unknown. */
 export class Sampler {
   readonly #attempt: Attempt;
   readonly #tell: (report: Report) => void;
-  readonly #ticks: Record<"interval" | "retry" | "whileFailing" | "timeout" | "patience", number>;
+  #ticks: Ticks;
   /** Requests overlap, so that one that is stuck does not decide alone. */
   readonly #mostOpen: number;
   /** The oldest first. */
@@ -72,20 +92,16 @@ export class Sampler {
   #told: Report | null = null;
 
   constructor(watch: Watch, attempt: Attempt, tell: (report: Report) => void) {
-    const check = watch.kind === "service" ? watch : null;
-    const ticks = (ms: number): number => Math.ceil(ms / TICK_MS);
-    const interval = ticks(check?.intervalMs ?? TICK_MS);
-    const timeout = ticks(check?.timeoutMs ?? NETWORK_TIMEOUT_MS);
-    const retry = Math.ceil(Math.min(interval / 2, timeout / 5));
-    const patience = check ? ticks(longestWaitMs(check)) : 0;
-    const whileFailing = check?.isFollowed
-      ? interval
-      : Math.max(retry, Math.min(interval, FAILING_TICKS));
-    this.#ticks = { interval, retry, whileFailing, timeout, patience };
+    this.#ticks = ticksOf(watch);
     this.#attempt = attempt;
     this.#tell = tell;
-    this.#mostOpen = check?.target.type === "program" ? 2 : 4;
+    this.#mostOpen = watch.kind === "service" && watch.target.type === "program" ? 2 : 4;
     this.#ask();
+  }
+
+  /** Takes the times of a watch that has changed. */
+  retime(watch: Watch): void {
+    this.#ticks = ticksOf(watch);
   }
 
   /** A service is asked more often while its state is open. */

@@ -1,7 +1,8 @@
 /** The meta attributes `health-check`, `follow-check` and `follow-network`, and the node attributes that carry their results. */
 import { err, isTrue, ok, type Result } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { holdersOf, usualParameters } from "./inheritance.ts";
+import { addressOf, type FollowedAddress } from "./addresses.ts";
+import { holdersOf } from "./inheritance.ts";
 import { parseIntervalMs } from "./interval.ts";
 import { usualNvpairs } from "./rules/nvpairs.ts";
 
@@ -41,12 +42,6 @@ export interface HealthCheck {
   isFollowed: boolean;
   /** Null for never. */
   restart: { afterMs: number; afterWrongAnswers: boolean } | null;
-}
-
-export interface FollowedAddress {
-  ip: string;
-  /** Empty if the routes decide. */
-  nic: string;
 }
 
 /** What is checked: a service by its health check, or the network of an address. */
@@ -117,13 +112,13 @@ function parseTexts(query: string): Result<Record<string, string>> {
   return ok(texts);
 }
 
-function metaOf(holders: Element[], name: string): string | undefined {
+export function metaOf(holders: Element[], name: string): string | undefined {
   return holders
     .map((holder) => usualNvpairs(holder, "meta_attributes").get(name))
     .find((value) => value !== undefined);
 }
 
-function withDefaults(primitive: Element): Element[] {
+export function withDefaults(primitive: Element): Element[] {
   const defaults = primitive.ancestor("configuration")?.elements("rsc_defaults") ?? [];
   return [...holdersOf(primitive), ...defaults];
 }
@@ -209,14 +204,6 @@ export function companionsOf(primitive: Element): Element[] {
   return [...new Set([own, ...colocated].flat())].filter(({ name }) => name === "primitive");
 }
 
-/** The address that a resource adds to its node, if it does. */
-export function addressOf(primitive: Element): FollowedAddress | null {
-  if (!isAddressType(holdersOf(primitive)[0].get("type") ?? "")) return null;
-  const { ipv6addr, ip = ipv6addr, nic = "", network_namespace } = usualParameters(primitive);
-  // eth0:3 is eth0 with a label.
-  return ip && !network_namespace ? { ip, nic: nic.split(":")[0]! } : null;
-}
-
 export function followedAddressOf(primitive: Element): FollowedAddress | null {
   const address = addressOf(primitive);
   return address && isTrue(metaOf(withDefaults(primitive), "follow-network")) ? address : null;
@@ -226,8 +213,4 @@ export function followedAddressOf(primitive: Element): FollowedAddress | null {
 export function earlyAddressOf(primitive: Element): FollowedAddress | null {
   const isEarly = metaOf(withDefaults(primitive), "requires")?.toLowerCase() === "quorum";
   return isEarly && primitive.ancestor("clone") === null ? addressOf(primitive) : null;
-}
-
-export function isAddressType(type: string): boolean {
-  return /^IP(v6)?addr2?$/.test(type);
 }

@@ -10,6 +10,10 @@ export interface KnownAgent {
   dataFolder?: string;
   /** What it needs for itself alone, and the parameters that name it. Many agents do not call these unique. */
   claims?: [noun: string, ...parameters: string[]];
+  /** It is a service's address: `addresses.ts` explains the ways. `parameter` holds the IP address that clients use. */
+  address?: { way: "announced" | "provider" | "balancer"; parameter?: string };
+  /** The TCP port on which it serves its clients, and the parameter that names another. */
+  port?: { usual?: number; parameter?: string };
   /** The units of distributions that start the same program as this OCF agent. */
   units?: string[];
   /** The account that it needs unless a parameter names another. */
@@ -57,13 +61,19 @@ export const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
 const STORAGE = { data: "storage" } as const;
 const DATABASE = { data: "database" } as const;
 const REPLICATING = { ...DATABASE, replicates: true } as const;
-const POSTGRESQL: KnownAgent = { ...DATABASE, units: ["postgresql"], needsNotify: true };
+const POSTGRESQL: KnownAgent = {
+  ...DATABASE,
+  port: { usual: 5432, parameter: "pgport" },
+  units: ["postgresql"],
+  needsNotify: true,
+};
 const MYSQL_UNITS = ["mariadb", "mysql", "mysqld"];
 const REPL_INFO: KnownAgent = {
   needsNotify: true,
   writes: { by: "the agent mysql, mariadb, redis or ovndb-servers", property: /_REPL_INFO$/ },
 };
-const MYSQL: KnownAgent = { ...DATABASE, ...REPL_INFO, user: "mysql" };
+const MYSQL_PORT = { port: { usual: 3306 } };
+const MYSQL: KnownAgent = { ...DATABASE, ...REPL_INFO, ...MYSQL_PORT, user: "mysql" };
 const SAMBA: KnownAgent = { reloadTest: { file: "/etc/samba/smb.conf", argv: ["testparm", "-s"] } };
 const HANA: KnownAgent = {
   showsSync: "hana",
@@ -75,11 +85,40 @@ const HANA: KnownAgent = {
   },
 };
 
+function announced(parameter: string): KnownAgent {
+  return { address: { way: "announced", parameter }, claims: ["address", parameter] };
+}
+
+function ofProvider(parameter?: string): KnownAgent {
+  return { address: { way: "provider", ...(parameter && { parameter }) } };
+}
+
+const FOR_BALANCER: KnownAgent = { address: { way: "balancer" } };
+
 /** By the agent's type, or the unit's name without `.service`. */
 export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
-  IPaddr: { claims: ["address", "ip"] },
-  IPaddr2: { claims: ["address", "ip"] },
-  IPv6addr: { claims: ["address", "ipv6addr"] },
+  IPaddr: announced("ip"),
+  IPaddr2: announced("ip"),
+  IPv6addr: announced("ipv6addr"),
+  "aliyun-vpc-move-ip": ofProvider("ip"),
+  "aws-vpc-move-ip": ofProvider("ip"),
+  "aws-vpc-route53": ofProvider(),
+  awseip: ofProvider("elastic_ip"),
+  awsvip: ofProvider("secondary_private_ip"),
+  "gcp-vpc-move-ip": ofProvider("ip"),
+  "gcp-vpc-move-route": ofProvider("ip"),
+  "gcp-vpc-move-vip": ofProvider("alias_ip"),
+  "ibm-cloud-vpc-cr-vip": ofProvider(),
+  "ibm-cloud-vpc-move-fip": ofProvider(),
+  ocivip: ofProvider("secondary_private_ip"),
+  "openstack-floating-ip": ofProvider(),
+  "openstack-virtual-ip": ofProvider("ip"),
+  "powervs-move-ip": ofProvider("ip"),
+  "powervs-subnet": ofProvider(),
+  "azure-lb": FOR_BALANCER,
+  "gcp-ilb": FOR_BALANCER,
+  "balancer-port": FOR_BALANCER,
+  "provider-address": ofProvider("ip"),
 
   Filesystem: { ...STORAGE, claims: ["device", "device"] },
   LVM: { ...STORAGE, claims: ["volume", "volgrpname"] },
@@ -101,7 +140,7 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
     needsAllPeers: true,
     writes: { by: "DRBD", constraint: DRBD_CONSTRAINT },
   },
-  nfsserver: { data: "other", units: ["nfs-server"] },
+  nfsserver: { data: "other", port: { usual: 2049 }, units: ["nfs-server"] },
   exportfs: { data: "other" },
   iSCSITarget: { data: "other" },
   iSCSILogicalUnit: { data: "other" },
@@ -125,6 +164,7 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
   patroni: REPLICATING,
   galera: {
     ...REPLICATING,
+    ...MYSQL_PORT,
     units: MYSQL_UNITS,
     showsSync: "galera",
     joinsByPromotion: true,
@@ -134,7 +174,13 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
   mariadb: { ...MYSQL, units: ["mariadb"], showsSync: "mariadb" },
   mysqld: DATABASE,
   // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
-  redis: { data: "cache", ...REPL_INFO, units: ["redis", "redis-server"], showsSync: "score" },
+  redis: {
+    data: "cache",
+    port: { usual: 6379, parameter: "port" },
+    ...REPL_INFO,
+    units: ["redis", "redis-server"],
+    showsSync: "score",
+  },
   "redis-server": { data: "cache" },
   valkey: { data: "cache" },
   "valkey-server": { data: "cache" },
@@ -191,6 +237,7 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
   },
   smb: SAMBA,
   smbd: SAMBA,
+  process: { port: { parameter: "port" } },
   postfix: { units: ["postfix"] },
   Squid: { units: ["squid"] },
 };

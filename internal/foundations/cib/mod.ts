@@ -10,6 +10,7 @@ export {
 } from "./acl.ts";
 export { authorizeChange } from "./acl-change.ts";
 export { readableCib, type View, viewOf } from "./acl-view.ts";
+export { addressOf, type FollowedAddress, isAddress, isAnnouncedBy } from "./addresses.ts";
 export { applyStop, applyStopsIn, isApplyStop } from "./apply-stop.ts";
 export * from "./bundle-parts.ts";
 export { ChangeBudget } from "./change-budget.ts";
@@ -94,6 +95,12 @@ export {
   TEMPORARY_CLIENT,
   writerOf,
 } from "./program-state.ts";
+export {
+  parseReachAttribute,
+  type ReachTarget,
+  reachAttribute,
+  reachTargetsOf,
+} from "./reach-targets.ts";
 export { connectsToRemote, isGuest } from "./remote-connection.ts";
 export {
   type CibOperation,

@@ -4,9 +4,9 @@
  */
 import { isTrue } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
+import { clientAddressOf, isAddress } from "./addresses.ts";
 import { isStorageType } from "./data.ts";
-import { familyOf, holdersOf, usualParameters } from "./inheritance.ts";
-import { knownAgent } from "./known-agents.ts";
+import { familyOf, holdersOf } from "./inheritance.ts";
 import { type Need, needsIn, resourcesIn } from "./needs.ts";
 import { connectsToRemote } from "./remote-connection.ts";
 import { usualNvpairs } from "./rules/mod.ts";
@@ -24,7 +24,7 @@ export interface Service {
   resources: string[];
   /** Those of them that are neither an address nor storage; all, if there are no others. */
   programs: string[];
-  /** Those of them that are floating addresses. `ip` is null for an agent that muster does not know. */
+  /** Those of them that are floating addresses. `ip` is null where the resource does not tell it. */
   addresses: { id: string; ip: string | null }[];
 }
 
@@ -107,10 +107,7 @@ function describe(name: string, main: Element, others: Element[]): Omit<Service,
     main: main.id,
     resources: leaves.map(({ id }) => id),
     programs: (programs.length > 0 ? programs : leaves).map(({ id }) => id),
-    addresses: leaves.filter(isAddress).map((each) => {
-      const { ip, ipv6addr } = usualParameters(each);
-      return { id: each.id, ip: ip ?? ipv6addr ?? null };
-    }),
+    addresses: leaves.filter(isAddress).map((each) => ({ id: each.id, ip: clientAddressOf(each) })),
   };
 }
 
@@ -140,13 +137,6 @@ function typeOf(primitive: Element): string {
 
 function isEquipment(leaf: Element): boolean {
   return holdersOf(leaf)[0].get("class") === "stonith" || connectsToRemote(leaf);
-}
-
-/** Many clouds need an agent of their own, so the names that the examples give to addresses count too. */
-function isAddress(leaf: Element): boolean {
-  if (holdersOf(leaf)[0].get("class") !== "ocf") return false;
-  const isKnown = knownAgent(typeOf(leaf)).claims?.[0] === "address";
-  return isKnown || /^address-|(^|-)address(-\d+)?$/.test(leaf.id);
 }
 
 function roleOf(resource: Element): Role {

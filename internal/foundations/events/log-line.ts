@@ -110,6 +110,10 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
     state === "waiting" ? "warning" : "notice",
     say(`commits.${state}`, { resource, node }),
   ],
+  "reach-changed": ({ resource, node, state }) => [
+    ({ lost: "warning", doubted: "warning", reached: "notice", ended: "debug" } as const)[state],
+    say(`reach.${state}`, { resource, node }),
+  ],
   "service-killed": ({ kind, resource, node, afterMs }) => [
     "warning",
     say(kind, { resource, node, seconds: Math.round(afterMs / 1000) }),

@@ -115,6 +115,12 @@ const ClusterEvent = z.discriminatedUnion("kind", [
   }),
   // What the commits of a primary of ocf:muster:postgresql do: they get a standby's answer, wait in vain, or need none.
   event("commits-changed", { resource: text, node, state: z.enum(["served", "waiting", "alone"]) }),
+  // Two nodes or one have ceased to reach an address that runs on `node`; they reach it again; or they no longer try.
+  event("reach-changed", {
+    resource: text,
+    node,
+    state: z.enum(["lost", "doubted", "reached", "ended"]),
+  }),
   // Its stop after a failed health check was about to time out.
   // The start of an address has waited for a lost node's silence, or for its fencing.
   event("address-awaited", {

@@ -4,6 +4,7 @@ import { CHINESE_EXPLANATIONS } from "./chinese-explanations.ts";
 import { CHINESE_FINDINGS } from "./chinese-findings.ts";
 import { CHINESE_FORECASTS } from "./chinese-forecasts.ts";
 import { CHINESE_HEALTH } from "./chinese-health.ts";
+import { CHINESE_REACH } from "./chinese-reach.ts";
 import { CHINESE_REPLICATION } from "./chinese-replication.ts";
 import { CHINESE_WORK } from "./chinese-work.ts";
 import type { ENGLISH } from "./english.ts";
@@ -13,6 +14,7 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_FINDINGS,
   ...CHINESE_EDITS,
   ...CHINESE_HEALTH,
+  ...CHINESE_REACH,
   ...CHINESE_REPLICATION,
   ...CHINESE_BAD_NIGHT,
   ...CHINESE_FORECASTS,

@@ -4,6 +4,7 @@ import { ENGLISH_EXPLANATIONS } from "./english-explanations.ts";
 import { ENGLISH_FINDINGS } from "./english-findings.ts";
 import { ENGLISH_FORECASTS } from "./english-forecasts.ts";
 import { ENGLISH_HEALTH } from "./english-health.ts";
+import { ENGLISH_REACH } from "./english-reach.ts";
 import { ENGLISH_REPLICATION } from "./english-replication.ts";
 import { ENGLISH_WORK } from "./english-work.ts";
 
@@ -12,6 +13,7 @@ export const ENGLISH = {
   ...ENGLISH_FINDINGS,
   ...ENGLISH_EDITS,
   ...ENGLISH_HEALTH,
+  ...ENGLISH_REACH,
   ...ENGLISH_REPLICATION,
   ...ENGLISH_BAD_NIGHT,
   ...ENGLISH_FORECASTS,

@@ -131,6 +131,8 @@ export const CHINESE_EDITING = {
     "用于判断服务是否应答客户端的 URL 或程序",
   "The check fails when no good answer has come for this long":
     "这么长时间没有正常应答，检查即告失败",
+  "The TCP port at which other nodes try the address, or none":
+    "其他节点尝试访问该地址所用的 TCP 端口，或 none",
   "The address leaves a node that has lost its network": "节点失去该地址所在的网络时，地址迁走",
   "The resource leaves a node after this many failures there, unless it is the last node":
     "在一个节点上失败这么多次后迁走，除非它是最后一个节点",

@@ -6,10 +6,13 @@ import {
   type Vacancy,
   type Watch,
 } from "../../engine/health/mod.ts";
+import { rootPrefix } from "../os/mod.ts";
+import { CANNOT_ASK, knock } from "./knock.ts";
 import { Listeners } from "./listeners.ts";
 import { Networks } from "./networks.ts";
 import { runProgram } from "./program.ts";
 import { request } from "./request.ts";
+import { readRoutes } from "./routes.ts";
 import { Vacancies } from "./vacancies.ts";
 
 /** Runs all checks of this node from one timer, in the agents' thread. The engine hears only of changes. */
@@ -46,6 +49,7 @@ export class HealthWatcher {
       this.#networks.announce(watch);
     this.#watches.set(id, watch);
     this.#timer ??= setInterval(() => this.#tick(), TICK_MS);
+    if (watch.kind === "reach") this.#samplers.get(id)?.retime(watch);
     if (!this.#samplers.has(id))
       this.#samplers.set(
         id,
@@ -74,7 +78,10 @@ export class HealthWatcher {
       const watch = this.#watches.get(id)!;
       try {
         if (watch.kind === "network") done(this.#networks.look(watch));
-        else if (watch.target.type === "program") return runProgram(watch, done);
+        else if (watch.kind === "reach") {
+          if (mayTry(watch.ip)) return knock(watch.ip, watch.port, done);
+          done(CANNOT_ASK);
+        } else if (watch.target.type === "program") return runProgram(watch, done);
         else {
           const { target, addresses } = watch;
           return request(target, ({ miss }) =>
@@ -89,4 +96,10 @@ export class HealthWatcher {
       return () => undefined;
     };
   }
+}
+
+/** A sandbox's addresses are made up and may belong to a stranger, so it tries them only in a network that has no way out. */
+function mayTry(ip: string): boolean {
+  if (ip.startsWith("127.")) return false;
+  return rootPrefix() === "" || readRoutes(ip.includes(":")).every(({ length }) => length > 0);
 }

@@ -1,4 +1,5 @@
 /** The times in which each resource ran nowhere. The timeline knows those that it saw begin; the others are added here. */
+import { isUnreached } from "../../engine/health/mod.ts";
 import { say } from "../../foundations/messages/mod.ts";
 import {
   type Downtime,
@@ -7,6 +8,7 @@ import {
   type Line,
   type Operation,
   showsUp,
+  unreachedTimes,
 } from "../timeline/mod.ts";
 import type { Scene } from "./scene.ts";
 import { type Role, roleKey } from "./setups.ts";
@@ -21,6 +23,7 @@ export interface Hole {
   condition: Condition | null;
 }
 
+const UNKNOWN: Condition = { state: "unknown" };
 const FOUND_DOWN: Condition = {
   state: "unplanned",
   cause: say("availability.found-down"),
@@ -35,6 +38,7 @@ export function holesOf(scene: Scene): Map<string, Hole[]> {
     facts.operations.filter(({ atMs }) => atMs >= period.fromMs),
     ({ resource }) => resource,
   );
+  const doubts = Map.groupBy(unreachedTimes(facts, "doubted"), roleKey);
   const carried = new Map(before.down);
   const holes = new Map<string, Hole[]>();
   for (const { services, fromMs: bornMs } of setups)
@@ -44,6 +48,11 @@ export function holesOf(scene: Scene): Map<string, Hole[]> {
       const own = operations.get(role.resource) ?? [];
       const all = [
         ...seenHoles(role, downtimes.get(key) ?? [], carried.has(key), scene),
+        ...(doubts.get(key) ?? []).map(({ fromMs, toMs }) => ({
+          fromMs,
+          toMs: toMs ?? Infinity,
+          condition: UNKNOWN,
+        })),
         ...unseenHoles(role, own, { bornMs, carried: carried.get(key) }, scene),
       ];
       holes.set(key, corrected(role, all, own, scene));
@@ -63,10 +72,10 @@ function foundMs(role: Role, sinceMs: number, { watches }: Scene): number {
   return watches.find((watch) => watch.fromMs > sinceMs && finds(watch, role))?.fromMs ?? Infinity;
 }
 
-/** No operation shows the end of a database's wait for a standby. */
-function commitsGoOnMs({ resource }: Role, sinceMs: number, { facts }: Scene): number {
+/** No operation shows the end of a database's wait for a standby, nor that an address is reached again. */
+function servesAgainMs({ resource }: Role, sinceMs: number, { facts }: Scene): number {
   const isEnd = (line: Line): boolean =>
-    is(line, "commits-changed") &&
+    is(line, "commits-changed", "reach-changed") &&
     line.event.resource === resource &&
     line.event.state !== "waiting";
   return facts.lines.find((line) => line.atMs >= sinceMs && isEnd(line))?.atMs ?? Infinity;
@@ -98,7 +107,7 @@ function unseenHoles(
     const toMs = Math.min(
       upMs,
       foundMs(role, fromMs - leadMs, scene),
-      commitsGoOnMs(role, fromMs, scene),
+      servesAgainMs(role, fromMs, scene),
     );
     return { fromMs, toMs, condition };
   };
@@ -122,16 +131,18 @@ function corrected(role: Role, holes: Hole[], operations: Operation[], scene: Sc
     holes.some(({ fromMs, toMs }) => (Number.isFinite(toMs) ? toMs : fromMs) > period.toMs) ||
     facts.lines.findLast(
       (line) =>
-        line.atMs >= period.toMs && is(line, "check-changed", "commits-changed", "node-lost"),
+        line.atMs >= period.toMs &&
+        is(line, "check-changed", "commits-changed", "reach-changed", "node-lost"),
     );
   if (state === undefined || isChanging) return holes;
   const isUp =
     state.promotable && !role.promoted
       ? state.instances.length > 0
-      : state.serving && !state.commitsWait;
+      : state.serving && !state.commitsWait && !isUnreached(state.reach);
   const over = holes.filter(({ toMs }) => Number.isFinite(toMs));
   if (isUp === (over.length === holes.length)) return holes;
-  const unknown: Hole = { ...period, condition: { state: "unknown" } };
-  const fromNow = isUp ? [] : [{ fromMs: period.toMs, toMs: Infinity, condition: FOUND_DOWN }];
+  const unknown: Hole = { ...period, condition: UNKNOWN };
+  const condition = state.reach?.state === "doubted" ? UNKNOWN : FOUND_DOWN;
+  const fromNow = isUp ? [] : [{ fromMs: period.toMs, toMs: Infinity, condition }];
   return [...over, unknown, ...fromNow];
 }

@@ -1,5 +1,5 @@
 /** What the fence devices answered to the nodes. */
-import { type AgentRun, canFenceWith } from "../../engine/fencer/mod.ts";
+import { type AgentRun, asksOneHost, canFenceWith, isBoardAgent } from "../../engine/fencer/mod.ts";
 import type { Cluster } from "./cluster.ts";
 import type { DeviceAnswer } from "./report.ts";
 
@@ -18,6 +18,18 @@ export function works({ answer }: DeviceAnswer): boolean {
 /** The nodes that the configuration covers, but only with devices that were asked and cannot fence them. */
 export function unanswered(cluster: Cluster): string[] {
   return unfenceableWithout(cluster, (device, node) => failedRun(cluster, device, node) !== null);
+}
+
+/** The nodes whose only devices can die with them: their own management board, or their own host. */
+export function dyingWithDevice(cluster: Cluster): string[] {
+  const { fencing, state } = cluster;
+  if (!fencing.enabled) return [];
+  return unfenceableWithout(cluster, (id) => {
+    const { agent = "" } = fencing.clusterDevices.find((each) => each.id === id) ?? {};
+    // If one host has all nodes, none is left to take over.
+    const isOfAll = state.fencing.targets.every(({ devices }) => devices.includes(id));
+    return (isBoardAgent(agent) || asksOneHost(agent)) && !isOfAll;
+  });
 }
 
 /** The nodes that can be fenced, but not without the devices that `isLost` names. */

@@ -27,7 +27,7 @@ import {
   stranded,
 } from "../status/mod.ts";
 import { type Cluster, namesOf } from "./cluster.ts";
-import { failedRun, unanswered, unfenceableWithout } from "./device-answers.ts";
+import { dyingWithDevice, failedRun, unanswered, unfenceableWithout } from "./device-answers.ts";
 import { refusalsIn } from "./refusals.ts";
 import { sbdTimeoutsOf } from "./report.ts";
 import { listed } from "./text.ts";
@@ -77,11 +77,21 @@ export function* singleFailures(
   simulator: Simulator = new Simulator(cluster),
 ): Generator<Simulated> {
   const deaths = new Map<Node, Forecast>();
+  const exposed = dyingWithDevice(cluster);
   for (const node of cluster.working.nodes.filter((each) => each.online && !each.isBundle)) {
     const copy = simulator.copy({ kind: "node-dies", node: node.name });
     const forecast = simulator.forecast(copy);
     deaths.set(node, { ...forecast, steps: forecast.steps.filter(({ resource }) => !resource) });
-    const failure = { kind: "node", subject: node.name, ...simulator.outcome(forecast) } as const;
+    const failure = {
+      kind: "node",
+      subject: node.name,
+      ...simulator.outcome(forecast),
+    } satisfies SingleFailure;
+    if (exposed.includes(node.name))
+      failure.remarks = [
+        ...failure.remarks,
+        "If its fence device dies with it, nothing fails over.",
+      ];
     const leavesCommitsWaiting = forecast.outages.some(waitsForGood);
     yield { failure, after: copy.cib, warnings: forecast.coded, leavesCommitsWaiting };
   }

@@ -1,7 +1,8 @@
 /** What resources name or need on a node, and what else on a node would start them. */
+
 import { isTrue } from "../../foundations/base/mod.ts";
-import { healthCheckOf, holdersOf, knownFamily } from "../../foundations/cib/mod.ts";
-import { allPrimariesOf, isAddress, isStorage, type Primitive } from "./primitives.ts";
+import { healthCheckOf, holdersOf, isAnnouncedBy, knownFamily } from "../../foundations/cib/mod.ts";
+import { allPrimariesOf, isStorage, type Primitive } from "./primitives.ts";
 import { parametersOf, pathUses } from "./relations.ts";
 
 export interface Need {
@@ -145,7 +146,8 @@ function setsUp(primitive: Primitive, path: string, text: string): boolean {
   }
   if (resource.type === "VirtualDomain" && path.startsWith("/etc/libvirt/"))
     return path.split("/").at(-1) === config?.split("/").at(-1);
-  if (!isAddress(resource) || !NETWORK_PATHS.some((each) => path.startsWith(each))) return false;
+  if (!isAnnouncedBy(resource.type) || !NETWORK_PATHS.some((each) => path.startsWith(each)))
+    return false;
   // A floating address may well be a node's gateway or name server. An interface's address has a prefix or a keyword.
   const address = RegExp.escape(ip ?? ipv6addr ?? "none");
   return new RegExp(

@@ -8,18 +8,13 @@ import {
   resourceParameters,
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
+import { isAnnouncedBy } from "../../foundations/cib/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { mailHosts } from "./checks/alerts.ts";
 import { needsAdvice } from "./checks/settings.ts";
 import { type DataWatch, dataWatchesOf } from "./data.ts";
 import { type Need, needsOf } from "./needs.ts";
-import {
-  allPrimariesOf,
-  isAddress,
-  isStorage,
-  type Primitive,
-  primitivesIn,
-} from "./primitives.ts";
+import { allPrimariesOf, isStorage, type Primitive, primitivesIn } from "./primitives.ts";
 import { type SettingsPlan, settingsPlanOf } from "./service-files.ts";
 import { CLUSTER_UNITS, configTestOf, isRunAsUnit, unitsOf } from "./units.ts";
 
@@ -154,7 +149,7 @@ export function dependentResources(primitives: readonly Primitive[]): string[] {
 /** What a resource needs for its validation, and a node does not run. An address needs only its network. */
 function missingOn(node: Node, resource: Resource): Resource[] {
   const needed = allPrimariesOf(resource).filter(
-    (each) => !isAddress(resource) || /^(iface-|Route$)/.test(each.type),
+    (each) => !isAnnouncedBy(resource.type) || /^(iface-|Route$)/.test(each.type),
   );
   const isHere = ({ xml }: Resource): boolean =>
     node.active.some((active) => active.xml === xml && active.currentRole !== Role.unpromoted);

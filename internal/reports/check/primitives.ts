@@ -8,7 +8,7 @@ import {
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
 import { addScores } from "../../foundations/base/mod.ts";
-import { isStorageType, knownAgent } from "../../foundations/cib/mod.ts";
+import { isAddress as isAddressElement, isStorageType } from "../../foundations/cib/mod.ts";
 import { agentName, isDisabled } from "../crm-output/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { primariesOf } from "../status/mod.ts";
@@ -84,8 +84,8 @@ export function allPrimariesOf(resource: Resource): Resource[] {
   return [...needed];
 }
 
-export function isAddress({ type }: Resource): boolean {
-  return knownAgent(type).claims?.[0] === "address";
+export function isAddress({ xml }: Resource): boolean {
+  return isAddressElement(xml);
 }
 
 /** Whether it makes files or devices appear that other resources look for. */

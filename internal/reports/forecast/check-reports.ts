@@ -1,9 +1,10 @@
-import { parseReport, type Report } from "../../engine/health/mod.ts";
+import { parseReport, type Reach, type Report, reachOf } from "../../engine/health/mod.ts";
 import type { Resource, WorkingSet } from "../../engine/scheduler/mod.ts";
 import {
   type CheckKind,
   followedAddressOf,
   healthCheckOf,
+  reachAttribute,
   reportAttribute,
 } from "../../foundations/cib/mod.ts";
 
@@ -54,4 +55,13 @@ export function checkReportsOf(
     });
   }
   return reports;
+}
+
+/** What the other nodes say of an address. Null for any other resource, and while its service does not work by its own checks. */
+export function reachIn({ nodes }: WorkingSet, id: string): Reach | null {
+  const [name, present] = [
+    reachAttribute(id),
+    nodes.filter(({ online, unclean }) => online && !unclean),
+  ];
+  return reachOf(present.map((node) => [node.name, node.attribute(name) ?? null]));
 }

@@ -1,5 +1,5 @@
 export { awaitedAttributes, awaitedSetter, healthyValue } from "./agent-attributes.ts";
-export { type CheckReport, checkReportsOf } from "./check-reports.ts";
+export { type CheckReport, checkReportsOf, reachIn } from "./check-reports.ts";
 export { ClusterCopy, type CopyOptions } from "./cluster-copy.ts";
 export { doCommitsWait } from "./commits.ts";
 export { hasLease, resetCause, switchRestartResets } from "./emptying.ts";

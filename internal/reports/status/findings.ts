@@ -15,6 +15,7 @@ import { byCause } from "./held-down.ts";
 import { FINDINGS, type FindingKind } from "./kinds.ts";
 import { addressesCutOff } from "./link-addresses.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
+import { addressesUnreached, providersFailing } from "./reach.ts";
 import { commitsWaiting, databaseRemarks, decisionsNeeded, replicasBehind } from "./replication.ts";
 import { nounOf, ofDisabled, ofInstances, ofResource } from "./resource-findings.ts";
 import { assess, gradeOf } from "./verdict.ts";
@@ -131,6 +132,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   for (const resource of facts.resources)
     yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
   yield* [...commitsWaiting(facts), ...decisionsNeeded(facts), ...replicasBehind(facts)];
+  yield* [...addressesUnreached(facts), ...providersFailing(facts)];
   yield* [...databaseRemarks(facts), ...addressesCutOff(facts), ...ofDisabled(facts)];
   for (const id of facts.invalid) yield finding("invalid", id);
   for (const id of facts.moved) yield ofMove(facts, id);

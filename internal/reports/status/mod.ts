@@ -28,6 +28,7 @@ export { primariesOf, type StartOrder, startOrderOf } from "./prerequisites.ts";
 export * from "./problem.ts";
 export { withDueStarts } from "./progress.ts";
 export * from "./questions.ts";
+export { reachMessage } from "./reach.ts";
 export { replicasBehind } from "./replication.ts";
 export { nounOf } from "./resource-findings.ts";
 export { isSteady, monitorAddition, serves } from "./resources.ts";

@@ -1,7 +1,7 @@
 /** The cluster's state as plain data. These schemas are also the API's documentation. */
 
 import { z } from "zod";
-import { SPARED, STATES } from "../../engine/health/mod.ts";
+import { REACH_STATES, SPARED, STATES } from "../../engine/health/mod.ts";
 import { DiskStatus } from "../../engine/sbd/mod.ts";
 import { TIE_KINDS } from "../../engine/scheduler/mod.ts";
 import { MISSES } from "../../foundations/events/mod.ts";
@@ -223,6 +223,21 @@ export const ResourceState = z
       .optional()
       .describe(
         "Each node's result of `health-check` or `follow-check` (service) and of `follow-network` (network)",
+      ),
+    reach: z
+      .object({
+        state: z
+          .enum(REACH_STATES)
+          .describe("'muster help clouds' explains them. With `lost`, its service is down"),
+        node: z.string().describe("The node that has the address"),
+        ip: z.string(),
+        port: z.number().nullable().describe("Null if only the route is tried"),
+        from: names.describe("The nodes that have tried it"),
+        answer: z.enum(["silent", "refused", "accepted"]).optional(),
+      })
+      .optional()
+      .describe(
+        "Whether other nodes reach a floating address, while its service passes its own checks",
       ),
     address: z
       .object({ ip: z.string(), prefixLength: z.number(), followsNetwork: z.boolean() })

@@ -12,7 +12,7 @@ import {
 import { addScores, isTrue, withoutInstance } from "../../foundations/base/mod.ts";
 import { jobAttribute, parseJobReport } from "../../foundations/cib/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled } from "../crm-output/mod.ts";
-import { checkReportsOf, doCommitsWait, pairsOf, replicasOf } from "../forecast/mod.ts";
+import { checkReportsOf, doCommitsWait, pairsOf, reachIn, replicasOf } from "../forecast/mod.ts";
 import { failsItsChecks } from "./check-findings.ts";
 import { addressStateOf } from "./link-addresses.ts";
 import type { Instance, ResourceState } from "./model.ts";
@@ -106,6 +106,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
   const unwatchedAs = unwatchedStates(first, instances);
   const counted = first.unique ? copies : [first];
   const checks = checkReportsOf(working, first);
+  const reach = reachIn(working, first.configId);
   return {
     id,
     agent: agentName(first),
@@ -141,6 +142,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     replicas: promotable ? replicasOf(working, copies) : undefined,
     ...(checks.length > 0 && { checks }),
     ...addressStateOf(first),
+    ...(instances.some(({ node }) => node === reach?.node) && { reach: reach! }),
     ...jobsOf(copies),
     failCounts: failCounts(working, counted),
     ...ageOfFailures(working, counted),

@@ -40,11 +40,11 @@ export class Causes {
     if (ending.how === "loss") return ofLoss(ending.loss, this.#facts);
     if (ending.how === "power-cut") return ofPowerCut(ending.cut);
     if (ending.how === "check") return ofLine(ending.line, this.#facts)!;
-    if (ending.how === "commits")
+    if (ending.how === "commits" || ending.how === "reach")
       return {
         atMs: ending.line.atMs,
         message: messageOf(ending.line.event),
-        remedy: [say("commits-wait.next")],
+        remedy: [say(ending.how === "reach" ? "address-unreached.next" : "commits-wait.next")],
         isFault: true,
       };
     if (ending.how === "unseen") return ofUnseen(gap);

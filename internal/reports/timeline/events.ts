@@ -17,7 +17,10 @@ import type { EventKind, TimelineEvent } from "./types.ts";
 const TOPICS: [EventKind, ClusterEvent["kind"][]][] = [
   ["log", ["transition-calculated", "action-initiated", "transition-ended"]],
   ["failure", ["check-changed", "service-killed"]],
-  ["change", ["attribute-changed", "commits-changed", "ticket-changed", "file-changed"]],
+  [
+    "change",
+    ["attribute-changed", "commits-changed", "reach-changed", "ticket-changed", "file-changed"],
+  ],
   [
     "fencing",
     [

@@ -9,6 +9,7 @@ import { confirmsStopped, type Operation, showsPromoted, showsUp } from "./opera
 import { type OtherInstances, otherInstancesOf } from "./other-instances.ts";
 import type { PowerCut } from "./power-cuts.ts";
 import type { Instance, Snapshot } from "./snapshot.ts";
+import { unreachedTimes } from "./unreached.ts";
 import { waitingCommits } from "./waiting-commits.ts";
 
 /** How the last instance ended. `unseen`: it was found stopped; `boot`: it was gone when its node came back. */
@@ -18,6 +19,7 @@ export type Ending =
   | { how: "power-cut"; cut: PowerCut }
   | { how: "check"; line: Line }
   | { how: "commits"; line: LineOf<"commits-changed"> }
+  | { how: "reach"; line: LineOf<"reach-changed"> }
   | { how: "unseen" }
   | { how: "boot" };
 
@@ -96,7 +98,9 @@ export function gapsOf(facts: Facts): Gap[] {
       tracker.keptRunning(step, facts);
     } else cameBack(step);
   }
-  return [...tracker.gaps, ...waitingCommits(facts)].sort((a, b) => a.fromMs - b.fromMs);
+  return [...tracker.gaps, ...waitingCommits(facts), ...unreachedTimes(facts)].sort(
+    (a, b) => a.fromMs - b.fromMs,
+  );
 }
 
 /** What was started before the logs begin. */

@@ -14,4 +14,5 @@ export { eventLines, outageLines, stamp } from "./text.ts";
 export { timelineOf } from "./timeline.ts";
 export { ofLoss } from "./triggers.ts";
 export type * from "./types.ts";
+export { unreachedTimes } from "./unreached.ts";
 export { durationText } from "./words.ts";

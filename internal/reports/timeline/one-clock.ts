@@ -33,7 +33,16 @@ export class MergedLog {
       const common = known.get(key);
       const unique = own.length === 1 && common?.length === 1;
       // Two nodes may each have seen another of several such changes.
-      if (is(own[0], "attribute-changed", "check-changed", "commits-changed", "ticket-changed"))
+      if (
+        is(
+          own[0],
+          "attribute-changed",
+          "check-changed",
+          "commits-changed",
+          "reach-changed",
+          "ticket-changed",
+        )
+      )
         return [];
       return unique ? [{ ownMs: own[0]!.atMs, commonMs: common[0]!.atMs }] : [];
     });
@@ -75,6 +84,7 @@ function sharedKey({ event }: Line): string | null {
     case "attribute-changed":
     case "check-changed":
     case "commits-changed":
+    case "reach-changed":
     case "ticket-changed":
       return messageKey(messageOf(event));
     default:

@@ -15,6 +15,10 @@ export interface Address {
 
 export interface Wishes {
   addresses: Address[];
+  /** For a load balancer: one beside each address in turn, or in place of addresses. */
+  ports: number[];
+  /** The program that tells the provider where each address is. */
+  provider: string | undefined;
   /** Is put before each id, for a second service of this kind. */
   prefix: string | undefined;
   check: string | undefined;
@@ -44,7 +48,18 @@ export function readWishes(words: Words): Result<Wishes> {
   }
   if (failover !== undefined && failover !== "safe" && failover !== "fast")
     return err(`failover is 'safe' or 'fast', not '${failover}'`);
-  return ok({ addresses, prefix, check, failover });
+  const ports = listOf(words.get("balancer-port")).map(Number);
+  if (
+    !ports.every(
+      (port, at) =>
+        z.int().min(1).max(65_535).safeParse(port).success && ports.indexOf(port) === at,
+    )
+  )
+    return err("balancer-port takes different TCP ports, such as 62000 or 62000,62001");
+  const provider = words.get("provider");
+  if (provider?.startsWith("/") === false)
+    return err("provider takes the absolute path of a program; see 'muster help clouds'");
+  return ok({ addresses, ports, provider, prefix, check, failover });
 }
 
 export function listOf(text: string | undefined): string[] {

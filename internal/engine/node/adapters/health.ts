@@ -3,10 +3,12 @@ import {
   AVOID_MARK,
   addressOf,
   avoidAttribute,
+  type CheckKind,
   companionsOf,
   followedAddressOf,
   healthCheckOf,
   parseCheckAttribute,
+  parseReachAttribute,
   reportAttribute,
 } from "../../../foundations/cib/mod.ts";
 import { missMessage } from "../../../foundations/events/mod.ts";
@@ -34,15 +36,20 @@ import {
 import { isActive } from "../history/running-parameters.ts";
 import type { Parts } from "../parts.ts";
 import { isManaged } from "../watched-services.ts";
+import { ReachChecks } from "./reach.ts";
 
 const MOST_CHECKS = 500;
 const REVIEW_MS = 2_000;
 /** Before a new `follow-check` is called failing, its address gets this time to find a node that passes. */
 const FIRST_MOVE_MS = 15_000;
 
+type OwnWatch = Exclude<Watch, { kind: "reach" }>;
+
 interface Check {
   resource: string;
-  watch: Watch;
+  watch: OwnWatch;
+  /** As it was last judged. */
+  state?: Report["state"];
   /** Its settings as text, to notice a change. */
   settings: string;
   judge: ServiceJudge | NetworkJudge;
@@ -68,9 +75,25 @@ export class HealthAdapter {
   #stored: string[] | undefined;
   #orders = 0;
   #dueMs = Infinity;
+  readonly #reach: ReachChecks;
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    const stateOf = (kind: CheckKind, resource: string): string =>
+      this.#checks.get(reportAttribute(kind, resource))?.state ?? "";
+    const hasNetwork = (address: string): boolean => stateOf("network", address) !== "failing";
+    this.#reach = new ReachChecks(parts, {
+      runs: (resource) => this.#running.has(resource),
+      works: (resource) =>
+        this.#running.has(resource) &&
+        hasNetwork(resource) &&
+        !["failing", "starting"].includes(stateOf("service", resource)),
+      hasNetwork,
+      watch: (watch) => this.watch(watch),
+      publish: (name, value) => this.#publish(name, value),
+      hasPassed: (question) => this.#proven.includes(question),
+      remember: (question) => this.#remember(question),
+    });
   }
 
   get #proven(): string[] {
@@ -100,7 +123,10 @@ export class HealthAdapter {
       ...this.#sent.keys(),
       ...attributes.query({ name: null, node: options.nodeName }).map(({ name }) => name),
     ];
+    this.#reach.configure();
     for (const name of new Set(names)) {
+      const address = parseReachAttribute(name);
+      if (address !== null && !this.#reach.has(address)) attributes.set(name, null);
       const of = parseCheckAttribute(name);
       if (of === null || this.#checks.has(reportAttribute(of.kind, of.resource))) continue;
       attributes.set(name, null);
@@ -110,7 +136,7 @@ export class HealthAdapter {
     this.review();
   }
 
-  #checkOf(primitive: Element, watch: Watch, before: Check | undefined): Check {
+  #checkOf(primitive: Element, watch: OwnWatch, before: Check | undefined): Check {
     const resource = primitive.id;
     const isCloned = (primitive.ancestor("clone") ?? primitive.ancestor("master")) !== null;
     const companions = companionsOf(primitive).map(({ id }) => id);
@@ -146,6 +172,7 @@ export class HealthAdapter {
       ? this.#parts.now.monotonicMs + request.timeoutMs
       : undefined;
     this.#withService(resource, (judge) => judge.started(untilMs));
+    this.#reach.review(resource);
   }
 
   /** Tells the checks of a service that one of its addresses has come to this node, or has left. */
@@ -166,7 +193,7 @@ export class HealthAdapter {
   }
 
   /** Has the host ask for an address, and gives the id under which it will report. */
-  watch(watch: Vacancy): number {
+  watch(watch: Vacancy | Watch): number {
     const id = ++this.#orders;
     this.#parts.effects.emit({ type: "health-watch", id, watch });
     return id;
@@ -180,7 +207,9 @@ export class HealthAdapter {
   }
 
   #stopped(resource: string): void {
-    if (this.#running.delete(resource)) this.#withService(resource, (judge) => judge.stopped());
+    if (!this.#running.delete(resource)) return;
+    this.#withService(resource, (judge) => judge.stopped());
+    this.#reach.review(resource);
   }
 
   #withService(resource: string, change: (judge: ServiceJudge) => void): void {
@@ -192,6 +221,7 @@ export class HealthAdapter {
   }
 
   sampled(id: number, report: Report): void {
+    if (this.#reach.sampled(id, report)) return;
     const check = this.#checks.values().find(({ order }) => order?.id === id);
     if (check === undefined) return this.#parts.takeovers.answered(id, report);
     check.judge.sampled(report, this.#parts.now);
@@ -202,9 +232,10 @@ export class HealthAdapter {
   /** A change of a node attribute has come round the ring. */
   attributeChanged({ task, name, value, nodes, resource }: AttributeRequest): void {
     const isHere = nodes.length === 0 || nodes.includes(this.#parts.options.nodeName);
-    const of = parseCheckAttribute(name);
-    if (of !== null) {
-      if (isHere && this.#sent.get(name) === value) this.#sent.delete(name);
+    const [of, address] = [parseCheckAttribute(name), parseReachAttribute(name)];
+    if (isHere && this.#sent.get(name) === value) this.#sent.delete(name);
+    if (address !== null) this.#reach.review(address);
+    else if (of !== null) {
       const check = this.#checks.get(reportAttribute(of.kind, of.resource));
       if (check !== undefined) this.#judge(check);
     } else if (task === "clear-failure") {
@@ -218,6 +249,7 @@ export class HealthAdapter {
   review(): void {
     this.#dueMs = Infinity;
     for (const check of this.#checks.values()) this.#judge(check);
+    this.#reach.review();
   }
 
   #judge(check: Check): void {
@@ -226,7 +258,11 @@ export class HealthAdapter {
     const { report, avoid, fails, dueMs } = judge.judge(this.#circumstances(check));
     this.#publish(reportAttribute(watch.kind, resource), printReport(report));
     this.#publish(avoidAttribute(watch.kind, resource), avoid ? AVOID_MARK : null);
-    this.#storeProof(check);
+    if (judge instanceof ServiceJudge && judge.isProven && watch.kind === "service")
+      this.#remember(questionOf(watch));
+    const before = check.state;
+    check.state = report.state;
+    if (before !== report.state) this.#reach.review(resource);
     if (fails) this.#tellExecutor(check, report);
     if (judge instanceof ServiceJudge) this.#order(check, judge.isRunning ? watch : null);
     else if (watch.kind === "network")
@@ -260,13 +296,12 @@ export class HealthAdapter {
   }
 
   /** What has been deleted or changed meanwhile is dropped from the list. */
-  #storeProof({ judge, watch }: Check): void {
-    if (!(judge instanceof ServiceJudge && judge.isProven) || watch.kind !== "service") return;
-    if (this.#proven.includes(questionOf(watch))) return;
-    const all = [...this.#checks.values()].flatMap((each) =>
-      each.watch.kind === "service" ? questionOf(each.watch) : [],
-    );
-    this.#stored = [...this.#proven.filter((each) => all.includes(each)), questionOf(watch)];
+  #remember(question: string): void {
+    if (this.#proven.includes(question)) return;
+    const all = [...this.#checks.values()]
+      .flatMap(({ watch }) => (watch.kind === "service" ? questionOf(watch) : []))
+      .concat(this.#reach.questions);
+    this.#stored = [...this.#proven.filter((each) => all.includes(each)), question];
     this.#parts.effects.emit({ type: "store-passed-checks", checks: this.#proven });
   }
 
@@ -299,9 +334,9 @@ export class HealthAdapter {
   }
 }
 
-function watchesOf(primitive: Element): Watch[] {
+function watchesOf(primitive: Element): OwnWatch[] {
   const [check, address] = [healthCheckOf(primitive), followedAddressOf(primitive)];
-  const watches: Watch[] = address === null ? [] : [{ kind: "network", peers: [], ...address }];
+  const watches: OwnWatch[] = address === null ? [] : [{ kind: "network", peers: [], ...address }];
   if (!check?.ok) return watches;
   const addresses = companionsOf(primitive).flatMap((each) => addressOf(each)?.ip ?? []);
   return [...watches, { kind: "service", resource: primitive.id, addresses, ...check.value }];

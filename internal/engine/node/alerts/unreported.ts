@@ -48,6 +48,8 @@ function keyOf(event: ClusterEvent): string | null | undefined {
       return event.state === "failing"
         ? [event.check, event.resource, event.node].join()
         : undefined;
+    case "reach-changed":
+      return event.state === "lost" ? [event.kind, event.resource].join() : undefined;
     case "commits-changed":
       return event.state === "waiting" ? [event.kind, event.resource].join() : undefined;
     case "engine-started":

@@ -5,12 +5,13 @@ import {
   healthCheckOf,
   isJobAttribute,
   parseCheckAttribute,
+  parseReachAttribute,
   statesOf,
   transientPairsOf,
 } from "../../../foundations/cib/mod.ts";
 import { type ClusterEvent, type EventOf, withOwnText } from "../../../foundations/events/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
-import { missedForMs, parseReport } from "../../health/mod.ts";
+import { isUnreached, missedForMs, parseReport, type Reach, reachOf } from "../../health/mod.ts";
 
 type AttributeChange = EventOf<"attribute-changed">;
 
@@ -75,6 +76,31 @@ export function checkEvents(before: Element, after: Element): EventOf<"check-cha
   return [...attributeChanges(before, after)].flatMap(([change]) => ofReport(change, after));
 }
 
+/** The addresses that the other nodes have ceased to reach, or reach again. */
+export function reachEvents(before: Element, after: Element): EventOf<"reach-changed">[] {
+  const names = new Set([...attributeChanges(before, after)].map(([{ name }]) => name));
+  return [...names].flatMap((name) => {
+    const resource = parseReachAttribute(name);
+    if (resource === null) return [];
+    const [old, now] = [reachIn(before, name), reachIn(after, name)];
+    const event = { kind: "reach-changed", resource, node: (now ?? old)?.node ?? "" } as const;
+    if (now?.state === "lost" || now?.state === "doubted")
+      return old?.state === now.state && old.node === now.node
+        ? []
+        : { ...event, state: now.state };
+    if (!isUnreached(old)) return [];
+    return { ...event, node: old!.node, state: now?.answer ? "reached" : "ended" };
+  });
+}
+
+function reachIn(cib: Element, name: string): Reach | null {
+  const valueOn = (state: Element): string | null =>
+    transientPairsOf(state)
+      .find((pair) => pair.get("name") === name)
+      ?.get("value") ?? null;
+  return reachOf(statesOf(cib).map((state) => [state.get("uname") ?? state.id, valueOn(state)]));
+}
+
 function ofReport(
   { node, name, from, to }: AttributeChange,
   cib: Element,
@@ -104,7 +130,12 @@ export function changesOnlyReports(before: Element, after: Element): boolean {
   const changes = [...attributeChanges(before, after)];
   return (
     changes.length > 0 &&
-    changes.every(([{ name }]) => isJobAttribute(name) || parseCheckAttribute(name)?.isReport)
+    changes.every(
+      ([{ name }]) =>
+        isJobAttribute(name) ||
+        parseReachAttribute(name) !== null ||
+        parseCheckAttribute(name)?.isReport,
+    )
   );
 }
 

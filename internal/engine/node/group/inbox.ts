@@ -2,6 +2,7 @@ import { ExitCode } from "../../../foundations/base/mod.ts";
 import { type Element, parseXml } from "../../../foundations/xml/mod.ts";
 import type { AttributeMessage } from "../../attributes/mod.ts";
 import { readAction } from "../../controller/mod.ts";
+import { isUnreached } from "../../health/mod.ts";
 import { changesOnlyLock, releaseFailedMove, watchJobs } from "../job-expiry.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
@@ -10,6 +11,7 @@ import {
   changesOnlyReports,
   checkEvents,
   failCountLines,
+  reachEvents,
   ticketEvents,
 } from "./condition-events.ts";
 import type { OuterMessage } from "./group.ts";
@@ -97,6 +99,8 @@ export class Inbox {
     const { cib, effects } = this.#parts;
     for (const event of checkEvents(this.#checked ?? cib, cib))
       if (isNews || event.state !== "failing") effects.record(event);
+    for (const event of reachEvents(this.#checked ?? cib, cib))
+      if (isNews || !isUnreached(event)) effects.record(event);
     this.#checked = cib;
   }
 

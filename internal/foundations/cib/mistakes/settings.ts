@@ -10,6 +10,7 @@ import {
   PRIMITIVE_META,
   RENAMED_OPTIONS,
 } from "../options/mod.ts";
+import { parseReachPort } from "../reach-targets.ts";
 import { PROPERTIES } from "../upgrade/legacy-names.ts";
 
 type Setting = Pick<KnownOption, "name" | "type" | "values">;
@@ -132,6 +133,8 @@ function valueMistake({ type, values }: Setting, value: string): string | null {
     return "is not understood; write HTTP statuses such as 401,403";
   if (type === "host" && !isHostName(value))
     return "is not understood; write a name such as www.example.com";
+  if (type === "port-or-none" && parseReachPort(value) === null)
+    return "is not understood; write a TCP port such as 443, or none";
   if (type === "paths" && !pathList(value).every((path) => /^\/[^*?]+$/.test(path)))
     return "is not understood; write absolute paths without patterns, such as /opt/shop/config,/opt/shop/.env";
   const target = type === "check" ? parseCheckTarget(value) : null;

@@ -50,6 +50,11 @@ export const OWN_META = [
     short: "The address leaves a node that has lost its network",
   },
   {
+    name: "reach-port",
+    type: "port-or-none",
+    short: "The TCP port at which other nodes try the address, or none",
+  },
+  {
     name: "move-after-failures",
     type: "count",
     short: "The resource leaves a node after this many failures there, unless it is the last node",

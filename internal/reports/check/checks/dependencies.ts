@@ -2,7 +2,7 @@
 
 import { Discovery, primitivesOf, type Resource, Role } from "../../../engine/scheduler/mod.ts";
 import { INFINITY_SCORE } from "../../../foundations/base/mod.ts";
-import { claimOf } from "../../../foundations/cib/mod.ts";
+import { claimOf, isAnnouncedBy } from "../../../foundations/cib/mod.ts";
 import { nameList, say } from "../../../foundations/messages/mod.ts";
 import { lineage } from "../../forecast/mod.ts";
 import { type Cluster, idsOf } from "../cluster.ts";
@@ -130,7 +130,7 @@ export const DEPENDENCY_CHECKS: readonly Check<Cluster>[] = [
               // The probe of an agent that is missing does no harm.
               !agents.get(node.name)?.[agent]?.problem &&
               resource.cls === "ocf" &&
-              !isAddress(resource) &&
+              !isAnnouncedBy(resource.type) &&
               !lineage(resource).some(isSpared),
           ),
         );

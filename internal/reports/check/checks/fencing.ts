@@ -13,7 +13,13 @@ import { isSbdAgent } from "../../../engine/sbd/mod.ts";
 import { parseDurationMs, shell } from "../../../foundations/base/mod.ts";
 import { nameList, say } from "../../../foundations/messages/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
-import { type Answer, deviceAnswers, unanswered, works } from "../device-answers.ts";
+import {
+  type Answer,
+  deviceAnswers,
+  dyingWithDevice,
+  unanswered,
+  works,
+} from "../device-answers.ts";
 import { timersFor } from "../failures.ts";
 import { seconds } from "../text.ts";
 import type { Check } from "../types.ts";
@@ -147,6 +153,18 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
           text: say("fence-method-cycle.text", { id }),
           command: ["stonith", "update", id, "method=onoff"],
         })),
+  },
+  {
+    id: "fence-device-dies-with-node",
+    about: "fencing",
+    title: "a node whose only fence device is its own management board or host",
+    basis: "guessed",
+    severity: "notice",
+    *find(cluster) {
+      const nodes = dyingWithDevice(cluster);
+      if (nodes.length > 0)
+        yield { nodes, text: say("fence-device-dies-with-node.text", { nodes: nameList(nodes) }) };
+    },
   },
   {
     id: "fence-timeout",

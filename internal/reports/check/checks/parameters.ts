@@ -6,10 +6,10 @@ import {
   isBoardAgent,
   portOf,
 } from "../../../engine/fencer/mod.ts";
-import { claimOf, knownAgent } from "../../../foundations/cib/mod.ts";
+import { claimOf, isAnnouncedBy, knownAgent } from "../../../foundations/cib/mod.ts";
 import { nameList, say } from "../../../foundations/messages/mod.ts";
 import { type Cluster, idsOf, namesOf } from "../cluster.ts";
-import { isAddress, type Primitive } from "../primitives.ts";
+import type { Primitive } from "../primitives.ts";
 import { parametersOf } from "../relations.ts";
 import type { Check } from "../types.ts";
 
@@ -60,7 +60,8 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
         .filter((each) => !each.startsWith("127."));
       for (const primitive of primitives.filter(
         ({ resource }) =>
-          isAddress(resource) || (isBoardAgent(resource.type) && !AMT_AGENT.test(resource.type)),
+          isAnnouncedBy(resource.type) ||
+          (isBoardAgent(resource.type) && !AMT_AGENT.test(resource.type)),
       )) {
         const address = addressIn(parametersOf(primitive));
         if (primitive.wanted && own.includes(address))
@@ -87,7 +88,7 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
         if (
           claim === null ||
           twins.length < 2 ||
-          (new Set(places).size === places.length && !isAddress(twins[0]!.resource))
+          (new Set(places).size === places.length && !isAnnouncedBy(twins[0]!.resource.type))
         )
           continue;
         const resources = idsOf(twins);
@@ -194,7 +195,7 @@ function plugsOf(device: FenceDevice, node: string): string[] {
 function isForOneNode(primitive: Primitive): boolean {
   const { resource } = primitive;
   const { fstype = "", options = "", nic, vg_access_mode } = parametersOf(primitive);
-  if (isAddress(resource)) return !resource.unique && nic !== "lo";
+  if (isAnnouncedBy(resource.type)) return !resource.unique && nic !== "lo";
   if (resource.type === "LVM-activate")
     return vg_access_mode === "system_id" || vg_access_mode === "tagging";
   return (

@@ -19,6 +19,7 @@ export class SimulatedChecks {
   readonly #context: MachineContext;
   readonly #tell: (id: number, report: Report) => void;
   readonly #watches = new Map<number, Watch>();
+  readonly #samplers = new Map<number, Sampler>();
   readonly #questions: AddressQuestions;
   /** The ids of their watches, by address. */
   readonly #vacancies = new Map<string, number>();
@@ -62,13 +63,15 @@ export class SimulatedChecks {
     )
       this.#announce(watch.ip);
     this.#watches.set(id, watch);
+    this.#samplers.get(id)?.retime(watch);
     if (!isNew) return;
     const { queue, random } = this.#context;
     const sampler = new Sampler(watch, this.#attempt(id), (report) =>
       queue.after(1, () => this.#tell(id, report)),
     );
+    this.#samplers.set(id, sampler);
     const tick = (): void => {
-      if (!this.#watches.has(id)) return;
+      if (!this.#watches.has(id)) return void this.#samplers.delete(id);
       if (!this.#machine.engine?.paused) sampler.tick();
       queue.after(TICK_MS, tick);
     };
@@ -120,6 +123,12 @@ export class SimulatedChecks {
     });
     return (done) => {
       const watch = this.#watches.get(id)!;
+      if (watch.kind === "reach") {
+        const [holder = ""] = world.where(this.#resourceOf(watch.ip));
+        const isOpen = holder !== "" && !clients.shutOut.has(holder);
+        const isReached = isOpen && [name, holder].every((each) => clients.isConnected(each));
+        return queue.after(2, () => isReached && done({}));
+      }
       if (watch.kind === "service") {
         const isForeign =
           "host" in watch.target &&

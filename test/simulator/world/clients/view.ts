@@ -18,6 +18,8 @@ export class ClientView {
   /** The nodes, or the gateway, that are off the network: with a carrier, and without one. */
   readonly cut = new Set<string>();
   readonly unplugged = new Set<string>();
+  /** Nodes whose firewall, or a wrong route, keeps everybody from a floating address there. */
+  readonly shutOut = new Set<string>();
   hasGateway = true;
   /** A router answers for every address. */
   hasProxyArp = false;
@@ -60,7 +62,7 @@ export class ClientView {
   isServed(nowMs: number): boolean {
     const [node] = this.#world.where("address");
     if (node === undefined || !this.isConnected(node) || !this.isConnected(GATEWAY)) return false;
-    return this.answer(node, "web", nowMs) === undefined;
+    return !this.shutOut.has(node) && this.answer(node, "web", nowMs) === undefined;
   }
 
   repair(): void {

@@ -100,3 +100,30 @@ test("a file system that is mounted on all nodes stays a service of its own", ()
   const services = servicesOf(paperCluster({ resources, constraints: together("a", "all") }));
   expect(services.map(line)).toEqual(["a single: a", "fs cloned: fs"]);
 });
+
+test.each([
+  ["aws-vpc-move-ip", "ip: 10.0.0.9", "10.0.0.9"],
+  ["awseip", "elastic_ip: 203.0.113.1", "203.0.113.1"],
+  ["azure-lb", "port: 62500", null],
+])("the agent %s is an address of its service", async (agent, parameter, ip) => {
+  const cib = await runningCluster(`resources:
+  web: {agent: "systemd:web"}
+  front: {agent: "ocf:heartbeat:${agent}", parameters: {${parameter}}}
+constraints: {colocation: [{resource: front, with: web}]}`);
+  expect(servicesOf(cib)).toMatchObject([{ name: "web", addresses: [{ id: "front", ip }] }]);
+});
+
+test.each([
+  ["data=none balancer-port=62000", "shop cloned: shop shop-address"],
+  [
+    "data=none address=10.0.0.8 balancer-port=62000 provider=/bin/tell",
+    "shop cloned: shop shop-address shop-address-port shop-address-provider",
+  ],
+  [
+    `data=nfs device=nas:/shop ${DATA} address=10.0.0.8 provider=/bin/tell`,
+    "shop single: shop-data shop shop-address shop-address-provider",
+  ],
+])("the example with %s is one service", async (words, expected) => {
+  const cib = await runningCluster(serviceFile(`unit=shop ${words}`));
+  expect(servicesOf(cib).map(line)).toEqual([expected]);
+});

@@ -26,6 +26,7 @@ import {
 type Report = Survey["reports"][number];
 
 let sets = 0;
+const OTHERS_OUTLET = `<primitive id="outlet" class="stonith" type="fence_apc">${pairs("instance_attributes", "pcmk_host_list=node2,node3")}</primitive>`;
 
 export interface Case {
   nodes?: 2 | 3;
@@ -473,6 +474,10 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     "fence-timeout",
     { fence: "pcmk_host_list=node1,node2,node3 delay=70" },
     "pcmk_reboot_timeout=130s",
+  ],
+  [
+    "fence-device-dies-with-node",
+    { fenceAgent: "fence_virsh", fence: "pcmk_host_list=node1", resources: OTHERS_OUTLET },
   ],
   ["pair-without-delay", { nodes: 2 }, "pcs stonith update fence pcmk_delay_base=node1:10s"],
   ["node-silent", { silent: "unreachable" }],
