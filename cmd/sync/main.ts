@@ -38,6 +38,7 @@ import {
   SyncError,
   SyncNodes,
   wasSynced,
+  withoutPersonal,
 } from "../../internal/operations/sync/mod.ts";
 import { acknowledgedFiles, clusterOf, listed } from "../../internal/reports/check/mod.ts";
 import { serviceState } from "../../internal/reports/status/mod.ts";
@@ -102,6 +103,7 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
   const service = wholeService(now, given._[0]!);
   const nodes = new SyncNodes(service.name, now.facts.seenFrom);
   const { found, missed } = await compare(now, service, nodes);
+  if (given.force) for (const [node, each] of found) found.set(node, withoutPersonal(each));
   show(found, missed);
   const running = serviceState(now.facts, service).nodes;
   const sender = { node: now.facts.seenFrom, wasSynced: wasSynced(service.name) };

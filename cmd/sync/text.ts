@@ -18,7 +18,7 @@ const MOST_OBJECTIONS = 10;
 
 const SPARED = {
   acknowledged: "its difference is acknowledged",
-  personal: "it differs only in the node's own name or address",
+  personal: "it holds the node's own name or address",
 };
 
 /** The files and folders that were compared. */
@@ -122,7 +122,7 @@ function doubtAbout(
 ): string | null {
   const acknowledge = shell`muster check --acknowledge ${`service-file-differs:${programs[0]}:${path}`} --reason TEXT`;
   if (isPersonal)
-    return `${path} holds the own name or address of ${node}. Edit it there too, or leave it out with '${acknowledge}', or overwrite it with --force.`;
+    return `${path} holds the own name or address of ${node}. Edit it there too, or leave it out with '${acknowledge}'. With --force, it is left alone.`;
   if (!isLater) return null;
   // Packages write many of their files during the installation, so the defaults of a new node are the newest.
   return running.includes(node)

@@ -9,6 +9,7 @@ import {
   Previews,
   type Spared,
   type SyncStep,
+  sourceOf,
 } from "../../reports/settings/mod.ts";
 import { offerOf } from "./offer.ts";
 import { listOf, type OwnSettings } from "./own.ts";
@@ -43,4 +44,17 @@ export async function changesOn(
     .map((each) => ({ ...each, ...previews.get(each.path) }))
     .filter(({ isEqual }) => !isEqual);
   return ok({ changes, spared, offer, isOpen: theirs.isOpen, wasSynced: theirs.wasSynced });
+}
+
+/** Leaves the files that hold the node's own name or address, with what is made of them. */
+export function withoutPersonal(found: NodeChanges): NodeChanges {
+  const paths = found.changes.flatMap(({ path, isPersonal }) => (isPersonal ? path : []));
+  const isSent = ({ path }: { path: string }): boolean =>
+    !paths.includes(path) && !paths.includes(sourceOf(path) ?? "");
+  return {
+    ...found,
+    changes: found.changes.filter(isSent),
+    spared: [...found.spared, ...paths.map((path) => ({ path, reason: "personal" as const }))],
+    offer: { ...found.offer, changes: found.offer.changes.filter(isSent) },
+  };
 }

@@ -15,7 +15,7 @@ import {
 import { Paths, textOrEmpty, underRoot } from "../../host/os/mod.ts";
 import { exactDigest } from "../../reports/settings/mod.ts";
 
-/** The former versions of so many syncs are kept for each service. */
+/** The former versions of so many syncs are kept for each service. Those that no sync had written are kept for good. */
 const KEPT_SYNCS = 10;
 /** These vouch for the old content. */
 const OF_CONTENT = /^security\.(ima|evm|capability)$/;
@@ -25,6 +25,8 @@ export interface Ownership {
   uid: number;
   gid: number;
 }
+
+type Folder = Ownership & { attributes?: Attributes };
 
 export interface Version extends Ownership {
   /** A text is that of a link. */
@@ -43,15 +45,29 @@ interface Journal {
   /** `written` has what we have put there. A file that holds something else is the administrator's. */
   places: Record<string, { existed: boolean; written: (string | null)[] }>;
   madeFolders: string[];
+  /** A sync had written all former versions, so they exist on some other node too, or did. */
+  hasOnlyCopies?: boolean;
+  /** The folder also has edits that were made between two writes, and that `putBack` does not restore. */
+  hasEdits?: boolean;
+}
+
+/** What outlasts a journal. Release 0.7.0 has none, so its folders stay for good. */
+interface Ledger {
+  /** By place: what the last sync has put there. */
+  written: Record<string, string>;
+  /** The folders with former versions that may go. */
+  dispensable: string[];
 }
 
 export class Replacement {
   readonly #folder: string;
   readonly #journalFile: string;
+  readonly #ledgerFile: string;
 
   constructor(service: string) {
     this.#folder = join(Paths.syncFolder, service);
     this.#journalFile = underRoot(join(this.#folder, "open.json"));
+    this.#ledgerFile = underRoot(join(this.#folder, "written.json"));
   }
 
   get isOpen(): boolean {
@@ -61,23 +77,31 @@ export class Replacement {
   /** `folderAccess` is for the folders that have to be made. If this throws, all is as before the call. */
   write(versions: Versions, folderAccess: (folder: string) => Ownership): void {
     const earlier = this.#read();
-    const former = join(this.#folder, new Date().toISOString());
-    const journal: Journal = structuredClone(earlier) ?? { former, places: {}, madeFolders: [] };
+    const journal = structuredClone(earlier) ?? this.#newJournal();
     const folders = missingFolders([...versions].flatMap(([place, to]) => (to ? place : [])));
     const before = new Map([...versions.keys()].map((place) => [place, versionAt(place)]));
+    const { written } = this.#ledger();
+    const copies = new Map<string, Version>();
     for (const [place, version] of versions) {
-      journal.places[place] ??= { existed: before.get(place) !== null, written: [] };
+      const was = before.get(place)!;
+      const known = journal.places[place]?.written ?? [];
+      journal.places[place] ??= { existed: was !== null, written: [] };
+      const isFirst = journal.places[place].existed && !exists(journal.former + place);
+      const isCopy = [written[place], ...known].includes(markOf(was));
+      // An edit between two writes of one journal must not take the place of the first former version.
+      if (was !== null && (isFirst || !isCopy))
+        copies.set(journal.former + place + (isFirst ? "" : `.${Date.now()}`), was);
+      if (was !== null && !isCopy) journal.hasOnlyCopies = false;
+      if (was !== null && !isCopy && !isFirst) journal.hasEdits = true;
       journal.places[place].written.push(markOf(version));
     }
     journal.madeFolders.push(...folders);
     try {
       writeAtomic(this.#journalFile, JSON.stringify(journal));
-      for (const [place, version] of before) {
-        const copy = journal.former + place;
-        if (version === null || !journal.places[place]!.existed || exists(copy)) continue;
-        fs.mkdirSync(underRoot(dirname(copy)), { recursive: true, mode: 0o700 });
-        exchange(new Map([[copy, version]]), false);
-      }
+      // With their true modes, so that copying the former files back changes no folder.
+      for (const folder of missingFolders([...copies.keys()]))
+        makeFolder(folder, folderAt(folder.slice(journal.former.length) || "/"));
+      exchange(copies, false);
       for (const folder of folders) makeFolder(folder, folderAccess(folder));
       exchange(withAttributesOf(before, versions), true);
     } catch (error) {
@@ -96,6 +120,15 @@ export class Replacement {
   keep(): string | null {
     const journal = this.#read();
     if (journal === null) return null;
+    const { written, dispensable } = this.#ledger();
+    for (const [place, { written: marks }] of Object.entries(journal.places)) {
+      delete written[place];
+      if (marks.at(-1)) written[place] = marks.at(-1)!;
+    }
+    if (journal.hasOnlyCopies) dispensable.push(journal.former);
+    for (const folder of dispensable.splice(0, Math.max(0, dispensable.length - KEPT_SYNCS)))
+      fs.rmSync(underRoot(folder), { recursive: true, force: true });
+    writeAtomic(this.#ledgerFile, JSON.stringify({ written, dispensable }));
     this.#end(journal, true);
     return exists(journal.former) ? journal.former : null;
   }
@@ -111,7 +144,8 @@ export class Replacement {
     });
     exchange(new Map(versions), true);
     removeFolders(journal.madeFolders);
-    this.#end(journal, versions.length < Object.keys(journal.places).length);
+    const hasEdits = versions.length < Object.keys(journal.places).length;
+    this.#end(journal, hasEdits || journal.hasEdits === true);
     return versions.map(([place]) => place);
   }
 
@@ -119,13 +153,22 @@ export class Replacement {
     return JSON.parse(textOrEmpty(this.#journalFile) || "null");
   }
 
+  #ledger(): Ledger {
+    return JSON.parse(textOrEmpty(this.#ledgerFile) || '{"written":{},"dispensable":[]}');
+  }
+
+  /** A clock that is set back must not lead into the folder of an earlier sync. */
+  #newJournal(): Journal {
+    for (let atMs = Date.now(); ; atMs++) {
+      const former = join(this.#folder, new Date(atMs).toISOString());
+      if (!exists(former)) return { former, places: {}, madeFolders: [], hasOnlyCopies: true };
+    }
+  }
+
   #end({ former, places }: Journal, keepsFormer: boolean): void {
     for (const place of Object.keys(places)) remove(asideOf(place));
     disk.remove(this.#journalFile);
-    const dated = disk.list(underRoot(this.#folder)).filter((name) => /^\d{4}-/.test(name));
-    const outdated = dated.slice(0, -KEPT_SYNCS).map((name) => join(this.#folder, name));
-    for (const folder of keepsFormer ? outdated : [former])
-      fs.rmSync(underRoot(folder), { recursive: true, force: true });
+    if (!keepsFormer) fs.rmSync(underRoot(former), { recursive: true, force: true });
   }
 }
 
@@ -231,10 +274,16 @@ function missingFolders(places: string[]): string[] {
   return [...missing].sort();
 }
 
-function makeFolder(folder: string, { mode, uid, gid }: Ownership): void {
+function folderAt(place: string): Folder {
+  const { mode, uid, gid } = fs.statSync(underRoot(place));
+  return { mode: mode & 0o7777, uid, gid, attributes: attributesOf(underRoot(place)) };
+}
+
+function makeFolder(folder: string, { mode, uid, gid, attributes = new Map() }: Folder): void {
   const path = underRoot(folder);
   fs.mkdirSync(path, 0o700);
   fs.chownSync(path, uid, gid);
+  withOpen(path, "r", (fd) => setAttributes(fd, attributes));
   fs.chmodSync(path, mode);
 }
 

@@ -10,6 +10,7 @@ export {
   packagedPathsOf,
   pathsNamedIn,
   plainPath,
+  sourceOf,
   usualPathsOf,
 } from "./paths.ts";
 export type { Files, Stat } from "./places.ts";

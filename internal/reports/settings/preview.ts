@@ -75,20 +75,29 @@ function masked({ text, isContinuation }: Line): string {
   return name === undefined ? HIDDEN : `${name} ${HIDDEN}`;
 }
 
-/** Whether each copy has a name or address of its own node that the other copy lacks. */
-export function holdsIdentity(
-  one: { bytes: Buffer; identity: readonly string[] },
-  other: { bytes: Buffer; identity: readonly string[] },
-): boolean {
-  const has = (own: typeof one, peer: typeof one): boolean => {
+interface Copy {
+  bytes: Buffer;
+  identity: readonly string[];
+}
+
+/**
+ * Whether the receiver would lose its own name or address. Installations write their host's name into many files,
+ * so a name counts only if the sender's copy has the sender's instead, or if the file would go.
+ */
+export function holdsIdentity(receiver: Copy, sender: Copy): boolean {
+  const wordsOf = (own: Copy, peer: Copy): string[] => {
     const pattern = identityPattern(own.identity.filter((word) => !peer.identity.includes(word)));
     const theirs = new Set(settingLines(peer.bytes).match(pattern));
     return (
       settingLines(own.bytes)
         .match(pattern)
-        ?.some((word) => !theirs.has(word)) === true
+        ?.filter((word) => !theirs.has(word)) ?? []
     );
   };
+  const lost = wordsOf(receiver, sender);
+  const isOwn =
+    lost.some((word) => /^[\d.]+$|:/.test(word)) ||
+    (lost.length > 0 && (sender.bytes.length === 0 || wordsOf(sender, receiver).length > 0));
   // An index such as aliases.db notes the host that has made it, and works on any.
-  return !one.bytes.includes(0) && has(one, other) && has(other, one);
+  return isOwn && !receiver.bytes.includes(0);
 }

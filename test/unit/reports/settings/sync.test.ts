@@ -6,7 +6,7 @@ import {
   setAttributes,
   withDescriptor,
 } from "../../../../internal/host/files/mod.ts";
-import { receive } from "../../../../internal/operations/sync/mod.ts";
+import { receive, withoutPersonal } from "../../../../internal/operations/sync/mod.ts";
 import type { Change } from "../../../../internal/reports/settings/mod.ts";
 import { musterBinary } from "../../../harness/sandbox-fixture.ts";
 import { scratch } from "../../../harness/scratch.ts";
@@ -63,6 +63,38 @@ test("the other node gets the same files, and keeps the former ones", async () =
   expect(fs.readFileSync(two.at(`${kept.ok && kept.value}${MAIN}`), "utf8")).toBe(BEFORE[MAIN]);
   expect(fs.statSync(two.at("/var/lib/muster/sync")).mode & 0o777).toBe(0o700);
   expect((await one.changesOn(two)).isOpen).toBe(false);
+});
+
+test("a node's own version outlasts any number of syncs, and its folders have their true modes", async () => {
+  const [one, two] = edited({});
+  fs.chmodSync(two.at("/etc/shop"), 0o751);
+  const kept: string[] = [];
+  for (let n = 0; n < 13; n++) {
+    one.edit({ [MAIN]: `version ${n}` });
+    await one.sendTo(two);
+    kept.push(two.at(`${((await two.ask({ step: "keep" })) as { value: string }).value}`));
+  }
+  expect(kept.flatMap((folder, n) => (fs.existsSync(folder) ? [] : n))).toEqual([1, 2]);
+  expect(fs.readFileSync(kept[0] + MAIN, "utf8")).toBe(BEFORE[MAIN]);
+  for (const folder of ["/", "/etc", "/etc/shop"])
+    expect(fs.statSync(kept[0] + folder).mode).toBe(fs.statSync(two.at(folder)).mode);
+});
+
+test("an edit between two writes is kept too", async () => {
+  const [one, two] = edited();
+  await one.sendTo(two);
+  two.edit({ [MAIN]: `${EDIT[MAIN]}by hand` });
+  await one.sendTo(two);
+  await two.ask({ step: "put-back" });
+  expect(Object.values(two.tree("/var/lib/muster/sync"))).toContain(`${EDIT[MAIN]}by hand`);
+});
+
+test("a file with the node's own name is neither replaced nor removed by force", async () => {
+  const [one, two] = edited({ "/etc/shop/own": "node1 key-1", "/etc/shop/new": "" });
+  const own = { "/etc/shop/own": "node2 key-2", "/etc/shop/other": "node2 key-3" };
+  two.edit(own);
+  await two.ask({ step: "write", offer: withoutPersonal(await one.changesOn(two)).offer });
+  expect(two.tree()).toEqual({ ...one.tree(), ...own });
 });
 
 test("a node gets back what it had before the first of two syncs that were not kept, but for its own edits", async () => {
