@@ -7,9 +7,10 @@ import {
   syncOrder,
 } from "../../internal/administration/daily/mod.ts";
 import type { Snapshot } from "../../internal/administration/work/mod.ts";
-import { mayCheck } from "../../internal/command-support/cluster/mod.ts";
+import { look, mayCheck } from "../../internal/command-support/cluster/mod.ts";
 import {
   addToResult,
+  atTerminal,
   confirm,
   errOut,
   form,
@@ -17,7 +18,7 @@ import {
   ownCommand,
   type Schema,
 } from "../../internal/command-support/program/mod.ts";
-import { printable } from "../../internal/foundations/base/mod.ts";
+import { printable, shell } from "../../internal/foundations/base/mod.ts";
 import { type Service, servicesOf } from "../../internal/foundations/cib/mod.ts";
 import { recheck } from "../../internal/operations/check/mod.ts";
 import {
@@ -25,35 +26,31 @@ import {
   DECLARED,
   OPTIONS,
   print,
-  reloadable,
   result,
   runOrder,
   waitSeconds,
 } from "../../internal/operations/daily/mod.ts";
 import { noteMissed } from "../../internal/operations/settings/mod.ts";
-import {
-  changesOn,
-  type NodeChanges,
-  ownSettings,
-  SyncError,
-  SyncNodes,
-  wasSynced,
-  withoutPersonal,
-} from "../../internal/operations/sync/mod.ts";
-import { acknowledgedFiles, clusterOf, listed } from "../../internal/reports/check/mod.ts";
+import { begin, copierOf, SyncError, SyncNodes } from "../../internal/operations/sync/mod.ts";
+import { listed } from "../../internal/reports/check/mod.ts";
+import { Trial } from "../../internal/reports/settings/mod.ts";
 import { serviceState } from "../../internal/reports/status/mod.ts";
-import { changeLines, objectionsTo, placesLine } from "./text.ts";
+import { type Prepared, prepareBack, prepareSync } from "./prepare.ts";
+import { wayToUse } from "./way.ts";
+
+const MOST_OBJECTIONS = 10;
 
 const SYNC_OPTIONS = {
   restart: { type: "boolean", description: "restart the service, although it can reload" },
   "no-reload": {
     type: "boolean",
-    description: "only copy; nothing then shows whether the files work",
+    description: "only copy and test; no reload or restart shows whether the files work",
   },
+  back: { type: "boolean", description: "take the last sync back, on all nodes" },
   ...OPTIONS,
   force: {
     type: "boolean",
-    description: "also overwrite what another node has changed later, or sync from a new node",
+    description: "also overwrite what another node has changed, or sync from a new node",
   },
 } as const;
 
@@ -63,15 +60,20 @@ const syncResult: Schema = async (z) => {
     ...file,
     action: z.enum(["add", "replace", "access", "remove"]),
     isLater: z.boolean().describe("The other node has changed it later"),
+    isConflict: z.boolean().optional().describe("Both nodes have changed it since the last sync"),
     lines: z.array(z.string()).optional().describe("What goes and comes, without secrets"),
   });
-  const spared = z.object({ ...file, reason: z.enum(["acknowledged", "personal"]) });
+  const spared = z.object({ ...file, reason: z.enum(["acknowledged", "personal", "newer"]) });
+  const folders = z.array(z.string()).optional().describe("Their owner, mode or ACL differs");
   return z.object({
     ...((await result(z)) as ReturnType<typeof z.object>).shape,
     nodes: z.array(
-      z.object({ node: z.string(), changes: z.array(change), spared: z.array(spared) }),
+      z.object({ node: z.string(), changes: z.array(change), spared: z.array(spared), folders }),
     ),
     missed: z.array(z.object({ node: z.string(), reason: z.string() })),
+    untried: z
+      .array(z.string())
+      .describe("The idle nodes on which no start or test has shown that the files work"),
   });
 };
 
@@ -80,8 +82,9 @@ export const main = ownCommand({
     "": form({
       args: "SERVICE",
       about: `Makes the settings of a service on the other nodes equal to this node's. It shows the differences and asks.
-The nodes that run the service come first: each gets the files, and reloads or else restarts it. At the first failure,
-that node gets its files back, and no further one is touched. It needs root. See 'muster help own-application'.`,
+The nodes that run the service come first: each gets the files, tests them, and reloads or else restarts it. At the first
+failure, that node gets its files back, and no further one is touched. A file that both nodes have changed is a conflict,
+which --yes does not settle. It needs root. See 'muster help own-application'.`,
       options: SYNC_OPTIONS,
       result: syncResult,
       run: sync,
@@ -90,9 +93,13 @@ that node gets its files back, and no further one is touched. It needs root. See
   examples: {
     "muster sync postfix --dry-run": "see which files differ",
     "muster sync postfix --yes": "in the hook of a renewed certificate",
+    "muster sync postfix --back": "give every node the files that it had before",
   },
   ...DECLARED,
-  exitCodes: { ...DECLARED.exitCodes, 1: "failed, or a node could not be reached" },
+  exitCodes: {
+    ...DECLARED.exitCodes,
+    1: "failed, or a node could not be reached, or has a newer file",
+  },
   refusal: (error) => (error instanceof SyncError ? error.message : DECLARED.refusal(error)),
 });
 
@@ -102,41 +109,76 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
   const [waitS, now] = [waitSeconds(given), await clusterNow()];
   const service = wholeService(now, given._[0]!);
   const nodes = new SyncNodes(service.name, now.facts.seenFrom);
-  const { found, missed } = await compare(now, service, nodes);
-  if (given.force) for (const [node, each] of found) found.set(node, withoutPersonal(each));
-  show(found, missed);
-  const running = serviceState(now.facts, service).nodes;
-  const sender = { node: now.facts.seenFrom, wasSynced: wasSynced(service.name) };
-  const objections = objectionsTo(found, { ...service, running }, sender, given.force === true);
-  for (const text of objections) errOut(`${printable(text)}\n`);
-  addToResult({ objections });
-  if (objections.length > 0) throw new NotStarted("not started, and no file has been copied");
-  const targets = [...found].filter(([, { changes, isOpen }]) => changes.length > 0 || isOpen);
+  const prepare = given.back ? prepareBack : prepareSync;
+  const prepared = await prepare(now, service, nodes, given.force === true);
+  const { transfer, doubts, missed } = prepared;
+  refuse(prepared, atTerminal() && !given.yes && !given.json && !given["dry-run"]);
   const wish: SyncWish = {
     service,
-    targets: targets.map(([node]) => node),
-    missed: [...missed.keys()],
-    then: await wayToUse(now, service, [...missed.keys()], targets.length > 0, given),
+    targets: [...transfer.writes.keys()],
+    missed,
+    left: prepared.newer,
+    then: await wayToUse(now, service, prepared, given),
+    isBack: given.back === true,
     waitS,
   };
-  const copier = nodes.copier(found, print);
+  const copier = copierOf(transfer, nodes.ask, now.facts.seenFrom, print);
   const agree = async (): Promise<boolean> => {
-    const asks = !given.yes && (targets.length > 0 || wish.then === "restart");
+    const asks = !given.yes && (wish.targets.length + doubts.length > 0 || wish.then === "restart");
     const then = wish.then === null ? "" : `, and ${wish.then} ${service.name}`;
-    const refusal = asks ? confirm(`Copy the files${then}? [y/N] `) : null;
+    const verb = `${given.back ? "Restore" : "Copy"} the files${doubts.length > 0 ? " all the same" : ""}`;
+    for (const { fact } of doubts) errOut(`Warning: ${printable(fact)}\n`);
+    const refusal = asks ? confirm(`${verb}${then}? [y/N] `) : null;
     if (refusal !== null) throw new NotStarted(`not started: ${refusal}`);
-    noteMissed(service.name, wish.missed);
-    // Equal files prove nothing for a new node while the node with the real ones may be silent.
-    const isVouched = sender.wasSynced || targets.length > 0 || missed.size === 0;
-    // The targets join when they keep their new files. A node that cannot note it is only doubted again.
-    for (const node of isVouched ? [sender.node, ...found.keys()] : [])
-      if (!wish.targets.includes(node)) await nodes.ask(node, { step: "join" });
+    noteMissed(service.name, missed);
+    await begin(transfer, nodes.ask);
     return asks;
   };
   const code = await runOrder((later) => syncOrder(later, wish, copier), given, { agree });
+  if (given["dry-run"]) return code;
+  if (code === 0) await tellUntried(service, [...prepared.listings.keys()], nodes);
   // No change of the CIB tells the status that its findings are out of date.
-  if (!given["dry-run"]) await recheck();
+  await recheck();
   return code;
+}
+
+/** Throws unless the sync can go on. Where only other nodes have changed files, it is the wrong node that syncs. */
+function refuse({ refusals, doubts, newer, transfer }: Prepared, canAsk: boolean): void {
+  const unsettled = canAsk && refusals.length === 0 ? [] : doubts;
+  const all = [
+    ...refusals,
+    ...unsettled.map(({ fact, advice }) => `${fact} ${advice}`),
+    ...(transfer.writes.size === 0 ? newer : []),
+  ];
+  const more = all.length - MOST_OBJECTIONS;
+  const objections =
+    more > 0 ? [...all.slice(0, MOST_OBJECTIONS), `There are ${more} more such files.`] : all;
+  for (const text of objections) errOut(`${printable(text)}\n`);
+  addToResult({ objections });
+  if (objections.length > 0) throw new NotStarted("not started, and no file has been copied");
+}
+
+/** Equal files are not yet files that work. The nodes that have got none are tested too, since their files may have come by hand. */
+async function tellUntried(service: Service, asked: string[], nodes: SyncNodes): Promise<void> {
+  const now = await look();
+  const running = now === null ? [] : serviceState(now.facts, service).nodes;
+  const untried = new Map<string, string[]>();
+  for (const node of asked.filter((each) => !running.includes(each))) {
+    const answer = await nodes.ask(node, { step: "test" });
+    const trial = answer.ok ? Trial.safeParse(answer.value).data : undefined;
+    if (!answer.ok) errOut(`Warning: ${printable(answer.error)}\n`);
+    for (const { resource, reason } of trial?.untried ?? [])
+      if (reason !== undefined)
+        print(`The test of ${resource} shows nothing on ${node}: ${reason}`);
+    const ids = trial?.untried.map(({ resource }) => resource) ?? service.programs;
+    if (ids.length > 0) untried.set(node, ids);
+  }
+  addToResult({ untried: [...untried.keys()] });
+  if (untried.size === 0) return;
+  const programs = listed([...new Set([...untried.values()].flat())]);
+  print(
+    `Still untried: ${listed([...untried.keys()])}. No start or test has shown that ${programs} can run there with these files; '${shell`muster drill ${service.name}`}' does.`,
+  );
 }
 
 /** The parts of a service can share files, such as a certificate, so the name of one selects all. */
@@ -145,101 +187,4 @@ function wholeService(now: Snapshot, name: string): Service {
   const service = servicesOf(now.cib).find(({ resources }) => resources.includes(part!));
   if (service === undefined) throw new NotStarted(`${name} is no service, and has no settings`);
   return service;
-}
-
-/** Asks the other nodes that may run the service. `missed` has the reason for each that does not answer. */
-async function compare(
-  now: Snapshot,
-  service: Service,
-  nodes: SyncNodes,
-): Promise<{ found: Map<string, NodeChanges>; missed: Map<string, string> }> {
-  const { name, programs, resources } = service;
-  const self = now.facts.seenFrom;
-  const cluster = clusterOf({ cib: now.cib, conf: null, options: now.time });
-  const possible = new Set(
-    cluster.primitives.flatMap(({ id, possible }) => (programs.includes(id) ? possible : [])),
-  );
-  const own = await ownSettings(cluster, service, self);
-  if (own.files.size === 0)
-    throw new NotStarted(
-      `muster knows no settings of ${name} on ${self}; name them with 'pcs resource meta ${programs[0]} settings-files=PATH'`,
-    );
-  if (![...possible].some((node) => node.name === self))
-    throw new NotStarted(`${name} may not run on ${self}, so run this on one of its nodes`);
-  if (own.leftOut.length > 0)
-    errOut(`Warning: ${printable(listed(own.leftOut))} cannot be copied; see 'muster check'\n`);
-  const acknowledged = acknowledgedFiles(now.facts.acknowledged ?? [], resources);
-  const [found, missed] = [new Map<string, NodeChanges>(), new Map<string, string>()];
-  for (const { name: node, online } of possible) {
-    if (node === self) continue;
-    const silence = await nodes.silenceOf(node, online);
-    const changes =
-      silence ?? (await changesOn(own, acknowledged, (step) => nodes.ask(node, step)));
-    if (typeof changes === "string") missed.set(node, `${node} does not answer: ${changes}`);
-    else if (changes.ok) found.set(node, changes.value);
-    else missed.set(node, changes.error);
-  }
-  // Whoever has just edited a file that muster does not know must not take "the same" for done.
-  if ([...found.values()].every(({ changes }) => changes.length === 0))
-    print(placesLine(own, service));
-  return { found, missed };
-}
-
-function show(found: ReadonlyMap<string, NodeChanges>, missed: ReadonlyMap<string, string>): void {
-  for (const line of changeLines(found)) print(line);
-  for (const reason of missed.values()) errOut(`Warning: ${printable(reason)}\n`);
-  addToResult({
-    nodes: [...found].map(([node, { changes, spared }]) => ({
-      node,
-      changes: changes.map(({ path, action, isLater, lines }) => ({
-        path,
-        action,
-        isLater,
-        lines,
-      })),
-      spared,
-    })),
-    missed: [...missed].map(([node, reason]) => ({ node, reason })),
-  });
-}
-
-/**
- * Says so where that is not a plain reload. Equal files are reloaded too, because the sync of another service may have
- * brought them, as with a certificate that two services share.
- */
-async function wayToUse(
-  { facts, working }: Snapshot,
-  service: Service,
-  missed: readonly string[],
-  hasFiles: boolean,
-  given: Given<typeof SYNC_OPTIONS>,
-): Promise<SyncWish["then"]> {
-  const { name, programs } = service;
-  const { nodes, managed, state } = serviceState(facts, service);
-  if (given["no-reload"]) return null;
-  if (!managed || nodes.length === 0 || state === "stopped") {
-    if (hasFiles)
-      print(`The cluster does not run ${name} now, so nothing shows whether the files work.`);
-    return null;
-  }
-  if (nodes.every((node) => missed.includes(node))) {
-    if (!hasFiles) return null;
-    throw new NotStarted(
-      `not started: no node that runs ${name} can try the files; to copy them all the same, add --no-reload`,
-    );
-  }
-  if (given.restart) return "restart";
-  const able = await reloadable(working, programs);
-  const unable = listed(programs.filter((id) => !able.includes(id)));
-  if (able.length === 0 && !hasFiles) {
-    print(`${name} cannot reload; if it has yet to read its files, add --restart.`);
-    return null;
-  }
-  if (able.length === 0)
-    print(`${name} cannot reload, so it will be restarted; --no-reload only copies.`);
-  else if (able.length < programs.length)
-    print(
-      `${unable} cannot reload, and will read the files at the next start; --restart does that now.`,
-    );
-  return able.length === 0 ? "restart" : "reload";
 }

@@ -130,7 +130,7 @@ test("a file that only one other node has is not removed unasked", () => {
   write("node2", "/etc/job/added.conf", "new");
   write("node1", "/etc/job/.main.conf.swp", "");
   const { code, output } = run("muster sync job --yes");
-  expect([code, output]).toEqual([2, expect.stringContaining("may have been added on node2")]);
+  expect([code, output]).toEqual([2, expect.stringContaining("was changed later on node2")]);
   expect(run("muster sync job --yes --force --no-reload").code).toBe(0);
   expect(onAll("/etc/job/added.conf")).toEqual(["", "", ""]);
 });
@@ -159,6 +159,77 @@ test("a service that cannot reload is restarted where it runs, before an idle no
     ["second", "second", "second"],
     ["", "second", ""],
   ]);
+});
+
+test("an idle node is untried until a drill or a test, and one whose test fails keeps its files", () => {
+  expect(run("muster check").output).toContain("job is untried on node1 and node3");
+  expect(run("muster drill job --yes")).toMatchObject({ code: 0 });
+  expect(run("muster check").output).not.toContain("untried");
+  edit("job", "third");
+  expect(run("muster sync job --yes")).toMatchObject({
+    code: 0,
+    output: expect.stringMatching(/Still untried: node1 and node3\..*'muster drill job'/),
+  });
+  const test =
+    "#!/bin/sh\n! grep -q module $MUSTER_ROOT/etc/job/main.conf || ls $MUSTER_ROOT/module";
+  for (const node of NODES) write(node, "/etc/muster/health-checks/job", test, 0o755);
+  for (const node of ["node1", "node2"]) write(node, "/module", "");
+  run("pcs resource meta job settings-test=/etc/muster/health-checks/job");
+  expect(run("muster sync job --yes").output).not.toContain("untried");
+  edit("job", "module");
+  expect(run("muster sync job --yes")).toMatchObject({
+    code: 1,
+    output: expect.stringContaining("on node3, job refuses its settings"),
+  });
+  expect(files("job")).toEqual(["module", "module", "third"]);
+});
+
+test("one command takes the last sync back, also on its sender", () => {
+  expect(run("muster sync job --back --yes", "node3")).toMatchObject({ code: 0 });
+  expect([files("job"), loaded("job")]).toEqual([
+    ["third", "third", "third"],
+    ["", "third", ""],
+  ]);
+  expect(run("muster sync job --back --yes").output).toContain("nothing to take back");
+});
+
+test("the sync of a repair starts a service that is down", async () => {
+  for (const node of NODES) edit("job", "broken", node);
+  run("muster sync job --yes; pcs resource restart job; crm_resource --wait");
+  expect(loaded("job")).toEqual(["", "", ""]);
+  edit("job", "repaired");
+  expect(run("muster sync job --yes")).toMatchObject({ code: 0 });
+  expect(loaded("job")).toEqual(["", "repaired", ""]);
+});
+
+test("in a group, the part whose file has changed decides between a reload and a restart", () => {
+  for (const node of NODES) for (const name of ["db", "front"]) edit(name, "first", node);
+  run(`pcs resource create db ocf:test:plain meta settings-files=/etc/db --disabled --group site
+    pcs resource create front ocf:test:reloading meta settings-files=/etc/front --group site
+    pcs constraint location site prefers node1=50; pcs resource enable db; crm_resource --wait
+    muster sync site --yes`);
+  edit("front", "page");
+  expect(run("muster sync site --yes")).toMatchObject({ code: 0 });
+  expect(loads(" page")).toEqual(["node1 reload page"]);
+  edit("db", "broken");
+  expect(run("muster sync site --yes")).toMatchObject({ code: 1 });
+  expect(files("db")).toEqual(["broken", "first", "first"]);
+  run("pcs resource delete db front");
+});
+
+test("a conflict is settled only at a terminal, by a question that names the file", () => {
+  edit("web", "mine");
+  edit("web", "yours", "node2");
+  const conflict = expect.stringContaining("/etc/web/main.conf has a CONFLICT");
+  expect(run("muster sync web --yes")).toMatchObject({ code: 2, output: conflict });
+  const answer = (word: string) =>
+    run(`echo ${word} | script -qec 'muster sync web --no-reload' /dev/null`);
+  expect(answer("n")).toMatchObject({ code: 2, output: conflict });
+  expect(files("web")).toEqual(["mine", "yours", "second"]);
+  expect(answer("y")).toMatchObject({ code: 0, output: conflict });
+  expect(files("web")).toEqual(["mine", "mine", "mine"]);
+  edit("web", "second");
+  expect(run("muster sync web --yes --no-reload")).toMatchObject({ code: 0 });
 });
 
 test("a sync that was killed before its reload is finished by the next", async () => {

@@ -6,6 +6,7 @@ import { nounFor } from "./names.ts";
 import type { DailySite, Order, Sentence, Stage } from "./order.ts";
 import { runCommandOf } from "./preview.ts";
 import { reloadOrder, restartOrder } from "./restart.ts";
+import { AGENT_MS } from "./trial.ts";
 
 /** The files on the nodes. Each call resolves to why it has failed, or to null. */
 export interface Copier {
@@ -24,19 +25,26 @@ export interface SyncWish {
   targets: string[];
   /** Those that could not be asked. */
   missed: string[];
-  /** How the running copies come to use the files. */
-  then: "reload" | "restart" | null;
+  /** A sentence for each file that stays different. */
+  left: string[];
+  /** How the running copies come to use the files. `start` is for a service that has failed. */
+  then: "reload" | "restart" | "start" | null;
+  /** The nodes get their former files. */
+  isBack: boolean;
   waitS: number;
 }
 
 export function syncOrder(now: Snapshot, wish: SyncWish, copier: Copier): Order {
-  const { service, targets, missed, then, waitS } = wish;
+  const { service, targets, missed, left, then, waitS } = wish;
   const { name } = service;
   const about = (): Sentence[] =>
-    missed.map((node) => [
-      `${node} has NOT been synced. When it answers again, repeat 'muster sync ${name}'.`,
-      false,
-    ]);
+    [
+      ...left,
+      ...missed.map(
+        (node) =>
+          `${node} has NOT been synced. When it answers again, repeat 'muster sync ${name}'${wish.isBack ? " with --back" : ""}.`,
+      ),
+    ].map((text) => [text, false]);
   const wrap = (inner: Order | null): Order => ({
     ...inner,
     verb: "sync",
@@ -48,13 +56,17 @@ export function syncOrder(now: Snapshot, wish: SyncWish, copier: Copier): Order 
         : new Stages(now, wish, copier).around(inner?.stages ?? []),
     about,
     givenUp: () =>
-      `Only some nodes may have the new files. To go on, repeat 'muster sync ${name}'.`,
+      `Only some nodes may have the new files. To go on, repeat 'muster sync ${name}'${wish.isBack ? " with --back" : ""}.`,
     otherwise() {
       const other = inner?.otherwise?.();
       return other ? wrap(other) : null;
     },
   });
   if (then === null) return wrap(null);
+  if (then === "start") {
+    const stages = new Stages(now, wish, copier).ofRepair();
+    return { ...wrap(null), stages, isMet: ({ state }) => state === "running" };
+  }
   return wrap((then === "reload" ? reloadOrder : restartOrder)(now, { args: [name], waitS }));
 }
 
@@ -81,7 +93,7 @@ class Stages {
     // A stage without a node, as in the restart of a single copy, is about all nodes that have no turn of their own.
     const first = active.filter((node) => !inner.some((stage) => stage.node === node));
     const stages = [
-      ...(this.#running.includes(self) ? [{ node: self, act: () => this.#copier.test(self) }] : []),
+      ...(this.#running.includes(self) ? this.#ownTest() : []),
       ...first.map((node) => this.#copy(node)),
     ];
     for (const [at, stage] of inner.entries()) {
@@ -97,14 +109,47 @@ class Stages {
     return [...stages, ...idle.map((node) => this.#copy(node)), { act: () => this.#keep() }];
   }
 
+  /** No copy runs that could try the files, and the service may start on any node. It is held down meanwhile, so that no old failure counts. */
+  ofRepair(): Stage[] {
+    const { service, targets } = this.#wish;
+    const { name, main } = service;
+    const bans = [{ resource: main, except: [] }];
+    const takeBack = (site: DailySite): Promise<void> =>
+      this.#takeBack(site, [...this.#copied], true);
+    const stateOf = ({ facts }: Snapshot) => serviceState(facts, service);
+    return [
+      ...this.#ownTest(),
+      ...targets.map((node) => ({ ...this.#copy(node), bans, takeBack })),
+      {
+        title: `Starting ${name} again`,
+        bans,
+        command: ["pcs", nounFor(this.#now.facts, service), "cleanup", main],
+        lacks: (now) => (stateOf(now).nodes.length === 0 ? null : `${name} has not stopped`),
+        takeBack,
+      },
+      {
+        lacks: (now) => (stateOf(now).state === "running" ? null : `${name} does not serve`),
+        watched: name,
+        ...(service.kind === "replicated" && { patienceMs: AGENT_MS }),
+        takeBack,
+      },
+      { act: () => this.#keep() },
+    ];
+  }
+
+  /** Before the others get this node's files. On the way back, it gets others itself. */
+  #ownTest(): Stage[] {
+    const node = this.#now.facts.seenFrom;
+    return this.#wish.isBack ? [] : [{ node, act: () => this.#copier.test(node) }];
+  }
+
   #copy(node: string): Stage {
     return {
-      title: `Copying the files to ${node}`,
+      title: `${this.#wish.isBack ? "Restoring the files on" : "Copying the files to"} ${node}`,
       node,
       act: async () => {
         this.#copied.add(node);
-        const why = await this.#copier.copy(node);
-        return why ?? (this.#running.includes(node) ? this.#copier.test(node) : null);
+        return (await this.#copier.copy(node)) ?? this.#copier.test(node);
       },
       takeBack: (site) => this.#takeBack(site, [node], false),
     };
@@ -133,6 +178,7 @@ class Stages {
         failCounts[node] &&
         !instances.some((each) => each.node === node && each.state !== "failed"),
     );
+    if (then === "start" && !isDown) return;
     const cleanup = ["pcs", nounFor(facts, service), "cleanup", service.main, `node=${node}`];
     const why = isDown
       ? await runCommandOf({ command: cleanup }, site.env)

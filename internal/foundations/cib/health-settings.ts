@@ -73,8 +73,7 @@ export function parseCheckAttribute(
 export function parseCheckTarget(written: string): Result<CheckTarget> {
   const text = written.trim();
   if (text.length > LONGEST_CHECK) return err(`is longer than ${LONGEST_CHECK} characters`);
-  if (new RegExp(`^${CHECK_FOLDER}/\\w[\\w.-]*$`).test(text))
-    return ok({ type: "program", path: text });
+  if (isCheckProgram(text)) return ok({ type: "program", path: text });
   if (text.startsWith("/"))
     return err(
       `cannot be run; copy the program to ${CHECK_FOLDER}/NAME on every node, and name it without arguments`,
@@ -213,4 +212,9 @@ export function followedAddressOf(primitive: Element): FollowedAddress | null {
 export function earlyAddressOf(primitive: Element): FollowedAddress | null {
   const isEarly = metaOf(withDefaults(primitive), "requires")?.toLowerCase() === "quorum";
   return isEarly && primitive.ancestor("clone") === null ? addressOf(primitive) : null;
+}
+
+/** Only root can put a program there, so the right to change the CIB is no right to run any other. */
+export function isCheckProgram(path: string): boolean {
+  return new RegExp(`^${CHECK_FOLDER}/\\w[\\w.-]*$`).test(path);
 }

@@ -1,4 +1,5 @@
 /** All that muster knows of particular agents and units, in one row for each. */
+import { CONFIG_TESTS, type ConfigTest } from "./config-tests.ts";
 
 /** The ids of location constraints, the names of permanent node attributes, or those of cluster properties. */
 export type WrittenNames = Partial<Record<"constraint" | "attribute" | "property", RegExp>>;
@@ -45,15 +46,12 @@ export interface KnownAgent {
   writes?: WrittenNames & { by?: string };
   /** It writes utilization: the prefix of the parameters that turn this on, and their default. */
   measures?: { ofNodes: boolean; prefix: string; byDefault: boolean };
-  /** A command that tests the usual settings without starting anything or binding an address, and their main file. */
+  /** The test of a unit's settings, which every check runs. */
   configTest?: ConfigTest;
-  /** The same for a program whose reload succeeds although its settings are broken. Only `muster sync` runs it. */
-  reloadTest?: ConfigTest;
-}
-
-export interface ConfigTest {
-  file: string;
-  argv: string[];
+  /** One that is slow, or that creates files. Only `muster sync` runs it. */
+  syncTest?: ConfigTest;
+  /** The same for the OCF agent of this name. */
+  agentTest?: ConfigTest;
 }
 
 export const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
@@ -74,7 +72,9 @@ const REPL_INFO: KnownAgent = {
 };
 const MYSQL_PORT = { port: { usual: 3306 } };
 const MYSQL: KnownAgent = { ...DATABASE, ...REPL_INFO, ...MYSQL_PORT, user: "mysql" };
-const SAMBA: KnownAgent = { reloadTest: { file: "/etc/samba/smb.conf", argv: ["testparm", "-s"] } };
+const SAMBA: KnownAgent = { syncTest: CONFIG_TESTS.samba };
+const KEA: KnownAgent = { syncTest: CONFIG_TESTS.kea };
+const RADIUS: KnownAgent = { syncTest: CONFIG_TESTS.freeradius };
 const HANA: KnownAgent = {
   showsSync: "hana",
   // The administrator sets hana_SID_glob_filter.
@@ -150,6 +150,7 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
     user: "postgres",
     showsSync: "postgresql",
     inSync: { suffix: "-lag", value: /^in-sync/ },
+    agentTest: CONFIG_TESTS.postgresql,
     writes: { property: /-last-promotion$/ },
   },
   pgsql: {
@@ -214,27 +215,21 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
   NodeUtilization: { measures: { ofNodes: true, prefix: "", byDefault: true } },
 
   apache: { units: ["apache2", "httpd"] },
-  apache2: { configTest: { file: "/etc/apache2/apache2.conf", argv: ["apache2ctl", "-t"] } },
-  httpd: { configTest: { file: "/etc/httpd/conf/httpd.conf", argv: ["httpd", "-t"] } },
-  haproxy: {
-    configTest: {
-      file: "/etc/haproxy/haproxy.cfg",
-      argv: ["haproxy", "-c", "-f", "/etc/haproxy/haproxy.cfg"],
-    },
-  },
-  nginx: { units: ["nginx"] },
-  named: {
-    units: ["named"],
-    reloadTest: { file: "/etc/bind/named.conf", argv: ["named-checkconf", "-z"] },
-  },
-  dovecot: { reloadTest: { file: "/etc/dovecot/dovecot.conf", argv: ["doveconf", "-n"] } },
-  mosquitto: {
-    reloadTest: {
-      file: "/etc/mosquitto/mosquitto.conf",
-      // It reads the file before it prints its help, and has the same exit code either way.
-      argv: ["sh", "-c", "! mosquitto -c /etc/mosquitto/mosquitto.conf -h 2>&1 | grep Error >&2"],
-    },
-  },
+  apache2: { configTest: CONFIG_TESTS.apache2 },
+  httpd: { configTest: CONFIG_TESTS.httpd },
+  haproxy: { configTest: CONFIG_TESTS.haproxy },
+  nginx: { units: ["nginx"], syncTest: CONFIG_TESTS.nginx },
+  "php-fpm": { syncTest: CONFIG_TESTS.php },
+  named: { units: ["named"], syncTest: CONFIG_TESTS.named },
+  dovecot: { syncTest: CONFIG_TESTS.dovecot },
+  mosquitto: { syncTest: CONFIG_TESTS.mosquitto },
+  prometheus: { syncTest: CONFIG_TESTS.prometheus },
+  "kea-dhcp4": KEA,
+  "kea-dhcp6": KEA,
+  "kea-dhcp4-server": KEA,
+  "kea-dhcp6-server": KEA,
+  freeradius: RADIUS,
+  radiusd: RADIUS,
   smb: SAMBA,
   smbd: SAMBA,
   process: { port: { parameter: "port" } },
@@ -249,7 +244,8 @@ export function knownAgent(name: string): KnownAgent {
 }
 
 export function knownUnit(unit: string): KnownAgent {
-  return knownAgent(unit.replace(/\.service$/, ""));
+  // PHP's unit has its version in its name, as in php8.4-fpm and php84-php-fpm.
+  return knownAgent(unit.replace(/\.service$/, "").replace(/^php[\d.]+(-php)?-fpm$/, "php-fpm"));
 }
 
 /** Like {@link knownUnit}, but also for a variant such as `mariadb@shop` or `oracle-xe`. */

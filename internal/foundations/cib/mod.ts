@@ -16,6 +16,7 @@ export * from "./bundle-parts.ts";
 export { ChangeBudget } from "./change-budget.ts";
 export { claimOf } from "./claims.ts";
 export { sameElement } from "./compare.ts";
+export { CANNOT_TEST, type ConfigTest, type UnitCommand } from "./config-tests.ts";
 export { isDatabaseType, isStorageType, primitivesWithData } from "./data.ts";
 export * from "./dates/mod.ts";
 export { type DiffOptions, diffCib, loosenVersion } from "./diff.ts";

@@ -490,6 +490,7 @@ export const ENGLISH_FINDINGS = {
   "service-config-broken.effect": "Its next start would fail there.",
   "service-config-broken.text": "{id} refuses its configuration in {file} on {nodes}",
   "service-config-broken.next": "Correct the file on these nodes. The cluster does not copy it.",
+  "service-file-differs.conflict": "{what}; it was changed in different ways on {nodes}",
   "service-file-differs.effect": "After a failover, the service runs with other settings.",
   "service-file-differs.missing": "The file {file} of {id} is missing on {nodes}",
   "service-file-differs.more": "further files that differ: {more}",
@@ -501,6 +502,7 @@ export const ENGLISH_FINDINGS = {
   "service-file-differs.personal-effect":
     "'muster sync' leaves it alone, so change it on each node.",
   "service-file-differs.personal-next": "If that is intended, run '{acknowledge}'.",
+  "service-file-differs.removed": "{what}, where it was removed last",
   "service-file-differs.text": "The file {file} of {id} is not the same on {nodes} as on {others}",
   "service-file-differs.unused": "{what}, but {id} runs on {nodes}",
   "set-up-at-boot.effect": "After a reboot it is active on two nodes, which can damage its data.",
@@ -519,6 +521,10 @@ export const ENGLISH_FINDINGS = {
     "After its return, that node would run the service with older settings.",
   "settings-not-synced.next": "When it is back, run this on a node that has the right files:",
   "settings-not-synced.text": "The last sync of the settings of {name} has not reached {nodes}",
+  "settings-untried.effect": "Nothing shows that a failover to such a node would work.",
+  "settings-untried.next": "A drill starts the service on each node, which interrupts it:",
+  "settings-untried.text":
+    "{name} is untried on {nodes}: it has been neither started nor tested there with today's settings",
   "silent.next": "Check the status on another node, and read this node's log.",
   "silent.text": "pacemakerd or corosync does not answer on {subject}",
   "single-point-of-failure.arbitrator": "If the arbitrator fails, {lost} would stop",

@@ -137,6 +137,8 @@ export const CHINESE_EDITING = {
   "The resource leaves a node after this many failures there, unless it is the last node":
     "在一个节点上失败这么多次后迁走，除非它是最后一个节点",
   "The monitor runs at once when a process of the service ends": "服务的进程结束时立即运行监控",
+  "A program that tests the resource's settings on each node that a sync gives files":
+    "一个程序，在每个通过同步获得文件的节点上测试该资源的设置",
   "Further files and folders that are the resource's settings, separated by commas":
     "属于该资源设置的其他文件和目录，用逗号分隔",
   "This fence device is asked whether a silent node has power":

@@ -1,1 +1,2 @@
+export { isOursAlone } from "./program.ts";
 export { HealthWatcher } from "./watcher.ts";

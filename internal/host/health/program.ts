@@ -37,7 +37,7 @@ export function runProgram(
   );
 }
 
-function isOursAlone(path: string): boolean {
+export function isOursAlone(path: string): boolean {
   const stat = statSync(path, { throwIfNoEntry: false });
   return (
     stat !== undefined && [0, process.geteuid?.()].includes(stat.uid) && (stat.mode & 0o022) === 0

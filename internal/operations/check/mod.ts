@@ -1,5 +1,6 @@
 /** Collects from all nodes what `muster check` judges. */
 export { advisedBy, agentStates, reasonOf, run, withoutSecrets } from "./agents.ts";
+export { type Tested, testConfigs } from "./config-tests.ts";
 export { ownConf, readFacts, settingsOf } from "./files.ts";
 export {
   findingsOfContent,
@@ -10,6 +11,5 @@ export {
   recheck,
 } from "./inspect.ts";
 export { nodeReport } from "./node-report.ts";
-export { testConfigs } from "./services.ts";
 export { anyCib, fileSource, liveSource, type Source } from "./source.ts";
 export { showUnits } from "./units.ts";

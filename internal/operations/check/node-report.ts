@@ -35,12 +35,13 @@ import { mailProgram, mailUnits } from "../alert/mod.ts";
 import { installed, packagesOfUnits } from "../packages/mod.ts";
 import { reportSettings, stillMissed } from "../settings/mod.ts";
 import { advisedBy, agentStates } from "./agents.ts";
+import { testConfigs } from "./config-tests.ts";
 import { runningDaemons } from "./daemons.ts";
 import { localData } from "./data.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { GoodAnswers } from "./good-answers.ts";
 import { lookUpNeeds } from "./needs.ts";
-import { brokerDefinitions, testConfigs, volumeSpaces } from "./services.ts";
+import { brokerDefinitions, volumeSpaces } from "./services.ts";
 import { anyCib } from "./source.ts";
 import { unitStates } from "./units.ts";
 
@@ -75,14 +76,20 @@ export async function nodeReport(
   const lookupMs = Math.max(SHORTEST_LOOKUP_MS, budgetMs);
   const mail = mailPath(plan.mailHosts, lookupMs);
   const packages = packagesOfUnits(plan.rivalUnits).catch(() => null);
-  const settings = reportSettings(plan.settings, packages, budgetMs);
+  const testing = testConfigs(plan.configTests, budgetMs).then((all) =>
+    all.filter(({ outcome }) => outcome !== "unable"),
+  );
+  const passed = testing.then(
+    (all) => new Map(all.map(({ resource, outcome }) => [resource, outcome === "passed"])),
+  );
+  const settings = reportSettings(plan.settings, packages, budgetMs, passed);
   const data = localData(plan.data, packages, budgetMs);
-  const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
+  const [agents, units, validated, tested, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),
       unitStates(plan, budgetMs, answers),
       answers.validate(plan.validations, deadline),
-      testConfigs(plan.configTests, budgetMs),
+      testing,
       volumeSpaces(plan.volumes, budgetMs),
       isFencing().then((busy) => answers.askDevices(busy ? [] : plan.devices, deadline)),
       addressesOf(conf === null ? [] : addressNames(conf), lookupMs),
@@ -110,7 +117,9 @@ export async function nodeReport(
     agents,
     units,
     ...validated,
-    brokenConfigs,
+    brokenConfigs: tested.flatMap(({ resource, file, outcome, reason }) =>
+      outcome === "failed" ? { resource, file, reason } : [],
+    ),
     advised: (await advised) ?? undefined,
     needs: await needs,
     settings: await settings,

@@ -1,33 +1,8 @@
-/** Looks at what this node's services need besides their agents: their files and their disks. */
+/** Looks at what this node's services need besides their agents: their definitions and their disks. */
 
-import { existsSync } from "node:fs";
-import { baseEnvironment } from "../../host/agents/mod.ts";
 import { rootPrefix, within } from "../../host/os/mod.ts";
 import { isErasedBroker, type NodePlan, type NodeReport } from "../../reports/check/mod.ts";
 import { installed } from "../packages/mod.ts";
-import { reasonOf, run, withoutSecrets } from "./agents.ts";
-
-/** A service that is missing, or keeps its configuration elsewhere, is not tested. */
-export async function testConfigs(
-  tests: NodePlan["configTests"],
-  timeoutMs: number,
-): Promise<NodeReport["brokenConfigs"]> {
-  const env = { ...baseEnvironment(), LC_ALL: "C" };
-  const results = tests
-    .filter(({ file }) => rootPrefix() === "" && existsSync(file))
-    .map(async ({ resource, argv, file }) => {
-      const result = await run({ argv, env, timeoutMs });
-      if (result.outcome !== "exited" || result.code === 0) return [];
-      // The first complaint names the line. The last only sums up.
-      const first = result.stderr.split("\n").find((line) => /ALERT|error/i.test(line));
-      return {
-        resource,
-        file,
-        reason: reasonOf(withoutSecrets({ ...result, stderr: first ?? result.stderr }, [])),
-      };
-    });
-  return (await Promise.all(results)).flat();
-}
 
 /** The users and rights of the RabbitMQ that the cluster runs on this node, as JSON. */
 export async function brokerDefinitions(

@@ -2,7 +2,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { hostname } from "node:os";
 import { isWithin } from "../../foundations/base/mod.ts";
-import { rootPrefix, textOrEmpty } from "../../host/os/mod.ts";
+import type { UnitCommand } from "../../foundations/cib/mod.ts";
+import { readDefaults, rootPrefix, textOrEmpty } from "../../host/os/mod.ts";
 import { ownAddresses } from "../../host/sockets/mod.ts";
 import {
   isLoopback,
@@ -12,10 +13,12 @@ import {
   type SettingsPlan,
 } from "../../reports/check/mod.ts";
 import {
+  environmentFilesOf,
   looksLikeSetting,
   packagedPathsOf,
   pathsNamedIn,
   type Sources,
+  unitCommandOf,
   usualPathsOf,
 } from "../../reports/settings/mod.ts";
 import { installed, type Package } from "../packages/mod.ts";
@@ -36,7 +39,7 @@ export async function sourcesOf(
   { units, isAgent, configured, named, listed }: ResourceFiles,
   { mounts }: SettingsPlan,
   packages: ReadonlyMap<string, Package>,
-): Promise<Sources> {
+): Promise<Sources & { environment: string[] }> {
   const remote = parseMounts(textOrEmpty("/proc/self/mountinfo")).filter(isRemoteMount);
   const shared = [...mounts, ...(rootPrefix() === "" ? remote.map(({ point }) => point) : [])];
   const usual = units.flatMap((unit) => {
@@ -62,7 +65,15 @@ export async function sourcesOf(
     ],
     listed,
     shared,
+    environment: definitions.flatMap(environmentFilesOf),
   };
+}
+
+/** Without a unit, the command is empty. Null if systemd does not answer. */
+export async function commandOfUnit(unit: string | undefined): Promise<UnitCommand | null> {
+  const definitions = await definitionsOf(unit === undefined ? [] : [unit]).catch(() => null);
+  const [definition = ""] = definitions ?? [];
+  return definitions && unitCommandOf(definition, readDefaults(environmentFilesOf(definition)));
 }
 
 async function definitionsOf(units: readonly string[]): Promise<string[]> {

@@ -1,7 +1,10 @@
 /** Both ends of `muster sync`. */
+export { type AskNode, begin, copierOf, type Transfer, transferOf } from "./copier.ts";
+export { type Decision, decide } from "./doubts.ts";
 export { SyncNodes } from "./nodes.ts";
 export { type OwnSettings, ownSettings, SyncError } from "./own.ts";
-export { type Ask, changesOn, type NodeChanges, withoutPersonal } from "./plan.ts";
+export { changesOn, isTarget, type NodeChanges, type Sender } from "./plan.ts";
 export { signed } from "./proof.ts";
-export { receive } from "./receive.ts";
-export { wasSynced } from "./synced.ts";
+export { listingOf, receive } from "./receive.ts";
+export { unitsToRestart } from "./restarts.ts";
+export { takeBack } from "./take-back.ts";

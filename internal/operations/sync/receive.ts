@@ -5,27 +5,40 @@ import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { type Service, serviceNamed } from "../../foundations/cib/mod.ts";
 import { FileLockedError, withFileLock } from "../../host/files/mod.ts";
 import { Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
-import { type Cluster, clusterOf, settingsTestsOf } from "../../reports/check/mod.ts";
+import { type Cluster, clusterOf } from "../../reports/check/mod.ts";
 import {
   type Accepted,
   accept,
   ancestryOf,
-  holdsIdentity,
+  fateOfIdentity,
+  type Listing,
+  type Note,
   type Offer,
   type Preview,
   type SignedRequest,
   SyncRequest,
   shownLines,
 } from "../../reports/settings/mod.ts";
-import { anyCib, testConfigs } from "../check/mod.ts";
+import { anyCib } from "../check/mod.ts";
 import { installed } from "../packages/mod.ts";
+import { Tried } from "../settings/mod.ts";
+import { aclAttributes } from "./acl.ts";
+import { baseAfterBack, wayBack } from "./back.ts";
+import { History } from "./history.ts";
 import { LABEL } from "./offer.ts";
-import { listOf, type OwnSettings, ownershipOf, ownSettings, SyncError } from "./own.ts";
+import {
+  foldersAt,
+  isUnitFile,
+  listOf,
+  type OwnSettings,
+  ownershipOf,
+  ownSettings,
+  SyncError,
+} from "./own.ts";
 import { isProven } from "./proof.ts";
-import { type Ownership, Replacement, type Version, versionAt } from "./replace.ts";
-import { noteSynced, wasSynced } from "./synced.ts";
+import { type Folder, folderAt, Replacement, type Version, versionAt } from "./replace.ts";
+import { boundFiles, TEST_MS, trial } from "./trial.ts";
 
-const TEST_MS = 60_000;
 /** Of the files in one preview. */
 const MOST_SHOWN = 50;
 const NOTHING = Buffer.alloc(0);
@@ -56,39 +69,99 @@ async function takeStep(
   cluster: Cluster,
   service: Service,
 ): Promise<unknown> {
-  const replacement = new Replacement(service.name);
+  const [replacement, history] = [new Replacement(service.name), new History(service.name)];
   const own = (): Promise<OwnSettings> => ownSettings(cluster, service, request.node);
   switch (request.step) {
     case "list":
-      return {
-        files: listOf(await own()),
-        isOpen: replacement.isOpen,
-        wasSynced: wasSynced(service.name),
-      };
+      return listingOf(await own(), service.name, request.node, request.folders);
     case "preview":
       return preview(await own(), request.offer);
     case "write":
-      return announced(write(await own(), request.offer, replacement));
-    case "test": {
-      const [broken] = await testConfigs(
-        settingsTestsOf(cluster.primitives, service.resources),
-        TEST_MS,
-      );
-      if (broken) throw new SyncError(`${broken.resource} refuses its settings: ${broken.reason}`);
+      return announced(write(await own(), request.offer, request.note, replacement, history));
+    case "preview-back": {
+      const last = history.latest(replacement.replaced);
+      const isDue = last?.sync.id === request.id && !last.isTakenBack;
+      const { changes = [], notKept = [] } = isDue ? wayBack(await own(), history, last) : {};
+      return { changes, notKept };
+    }
+    case "back": {
+      const settings = await own();
+      return announced(locked(() => back(settings, request, replacement, history)));
+    }
+    case "test":
+      return trial(await own(), cluster, service, request.node);
+    case "join": {
+      const { note } = request;
+      const settings = note && (await own());
+      locked(() => {
+        // The sender has built on what a sync that was cut off has left here.
+        if (replacement.isOpen) keep(replacement, history);
+        if (note) history.note(settings!, note.marks, note.sync, note.sent);
+        else history.forget();
+        history.noteSynced();
+      });
       return null;
     }
-    case "join":
-      locked(() => noteSynced(service.name));
-      return null;
     case "keep":
-      return locked(() => {
-        const former = replacement.keep();
-        noteSynced(service.name);
-        return former;
-      });
+      return locked(() => keep(replacement, history));
     case "put-back":
-      return announced(locked(() => replacement.putBack()));
+      return announced(
+        locked(() => {
+          history.putBack();
+          return replacement.putBack();
+        }),
+      );
   }
+}
+
+export function listingOf(
+  own: OwnSettings,
+  service: string,
+  node: string,
+  folders: string[] = [],
+): Listing {
+  const [history, tried] = [new History(service), new Tried(node)];
+  return {
+    files: listOf(own),
+    isOpen: new Replacement(service).isOpen,
+    wasSynced: history.wasSynced,
+    history: history.listing(own),
+    inUse: [...own.parts()].flatMap(([id, part]) => (tried.judge(id, part).isInUse ? id : [])),
+    bound: boundFiles(own),
+    folders: foldersAt(own, folders),
+  };
+}
+
+/** The journal ends first: its `putBack` must never leave old files under a new base. */
+function keep(replacement: Replacement, history: History): string | null {
+  const { replaced } = replacement;
+  const former = replacement.keep();
+  history.keep(replaced);
+  return former;
+}
+
+/** Returns the places that have changed. */
+function back(
+  own: OwnSettings,
+  { id, edited = [] }: { id: string; edited?: string[] | undefined },
+  replacement: Replacement,
+  history: History,
+): string[] {
+  const last = history.latest(replacement.replaced);
+  const way = last?.sync.id === id && !last.isTakenBack ? wayBack(own, history, last) : null;
+  if (!last || !way || way.changes.some(({ path, isEdited }) => isEdited && !edited.includes(path)))
+    throw new SyncError("its files have just changed; run the command again");
+  if (history.listing(own).last?.isOpen) keep(replacement, history);
+  const folderAccess = (folder: string): Folder => {
+    const kept = `${last.replaced?.former}${folder}`;
+    const isKept = last.replaced !== null && existsSync(underRoot(kept));
+    return folderAt(isKept ? kept : ancestryOf(folder).find((up) => existsSync(underRoot(up)))!);
+  };
+  replacement.write(way.versions, folderAccess, () => {
+    const after = own.again();
+    history.noteBack(after, baseAfterBack(after, history.now?.base ?? {}, last), last.sync);
+  });
+  return [...way.versions.keys()];
 }
 
 function locked<T>(work: () => T): T {
@@ -99,8 +172,7 @@ function locked<T>(work: () => T): T {
 
 /** systemd reads a unit's files only when it is told to. Resolves to why that has failed, or to null. */
 export async function reloadUnits(changed: readonly string[]): Promise<string | null> {
-  const isUnit = (path: string): boolean => /^\/etc\/((containers\/)?systemd|init\.d)\//.test(path);
-  if (rootPrefix() !== "" || !changed.some(isUnit)) return null;
+  if (rootPrefix() !== "" || !changed.some(isUnitFile)) return null;
   const printed = await installed(["systemctl", "daemon-reload"], TEST_MS);
   return printed === null ? "'systemctl daemon-reload' has failed" : null;
 }
@@ -115,7 +187,8 @@ async function announced(changed: readonly string[]): Promise<boolean> {
 function acceptOffer(own: OwnSettings, { changes }: Offer): ReturnType<typeof accept> {
   const acceptance = accept(own, changes);
   for (const { path, file } of changes)
-    if (file !== null && ownershipOf(file) === null) acceptance.refused.set(path, "no-account");
+    if (file !== null && !(ownershipOf(file) && aclAttributes(file)))
+      acceptance.refused.set(path, "no-account");
   return acceptance;
 }
 
@@ -143,18 +216,26 @@ function previewOf(own: OwnSettings, offer: Offer, accepted: Accepted, isShown: 
     file?.mode,
   ];
   const isPublic = modes.every((mode = 0o4) => (mode & 0o4) !== 0);
+  const fate = fateOfIdentity(
+    { bytes: before, identity: own.identity },
+    { bytes: after, identity: offer.identity },
+  );
   return {
     path,
-    isPersonal: holdsIdentity(
-      { bytes: before, identity: own.identity },
-      { bytes: after, identity: offer.identity },
-    ),
+    isPersonal: fate === "swapped",
+    losesIdentity: fate === "lost",
     lines: (isShown && isPublic && shownLines(path, before, after)) || undefined,
   };
 }
 
 /** Returns the places that have changed. */
-function write(own: OwnSettings, offer: Offer, replacement: Replacement): string[] {
+function write(
+  own: OwnSettings,
+  offer: Offer,
+  note: Note | undefined,
+  replacement: Replacement,
+  history: History,
+): string[] {
   const { accepted, refused } = acceptOffer(own, offer);
   const [unwanted] = refused.keys();
   if (unwanted !== undefined)
@@ -167,12 +248,18 @@ function write(own: OwnSettings, offer: Offer, replacement: Replacement): string
   const folders = new Map(
     Object.entries(offer.folders).map(([path, access]) => [own.places.resolve(path), access]),
   );
-  const folderAccess = (folder: string): Ownership => {
-    const ownership = folders.has(folder) ? ownershipOf(folders.get(folder)!) : null;
-    if (ownership === null) throw new SyncError(`it lacks the user or the group of ${folder}`);
-    return ownership;
+  const folderAccess = (folder: string): Folder => {
+    const access = folders.get(folder);
+    const [ownership, attributes] = [
+      access && ownershipOf(access),
+      access && aclAttributes(access),
+    ];
+    if (!ownership || !attributes) throw new SyncError(`it lacks a user or a group of ${folder}`);
+    return { ...ownership, attributes };
   };
-  if (versions.size > 0) locked(() => replacement.write(versions, folderAccess));
+  const finish = (): void =>
+    note ? history.note(own.again(), note.marks, note.sync) : history.forget();
+  locked(() => replacement.write(versions, folderAccess, finish));
   return [...versions.keys()];
 }
 
@@ -180,6 +267,7 @@ function versionOf({ change: { file }, bytes }: Accepted): Version | null {
   if (file === null) return null;
   const { label, link, modifiedMs } = file;
   const hasLabel = label !== undefined && existsSync("/sys/fs/selinux/enforce");
-  const attributes = new Map(hasLabel ? [[LABEL, Buffer.from(label)]] : []);
+  const attributes = new Map(aclAttributes(file));
+  if (hasLabel) attributes.set(LABEL, Buffer.from(label));
   return { ...ownershipOf(file)!, content: bytes ?? link!, modifiedMs, attributes };
 }

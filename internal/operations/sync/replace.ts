@@ -14,19 +14,20 @@ import {
 } from "../../host/files/mod.ts";
 import { Paths, textOrEmpty, underRoot } from "../../host/os/mod.ts";
 import { exactDigest } from "../../reports/settings/mod.ts";
+import { NO_ACL } from "./acl.ts";
 
 /** The former versions of so many syncs are kept for each service. Those that no sync had written are kept for good. */
 const KEPT_SYNCS = 10;
 /** These vouch for the old content. */
 const OF_CONTENT = /^security\.(ima|evm|capability)$/;
 
-export interface Ownership {
+interface Ownership {
   mode: number;
   uid: number;
   gid: number;
 }
 
-type Folder = Ownership & { attributes?: Attributes };
+export type Folder = Ownership & { attributes?: Attributes };
 
 export interface Version extends Ownership {
   /** A text is that of a link. */
@@ -38,12 +39,15 @@ export interface Version extends Ownership {
 /** By place. Null removes a file. */
 export type Versions = ReadonlyMap<string, Version | null>;
 
-/** What has been replaced since the last `keep` or `putBack`. */
-interface Journal {
+export interface Replaced {
   /** The folder with the former versions. */
   former: string;
   /** `written` has what we have put there. A file that holds something else is the administrator's. */
   places: Record<string, { existed: boolean; written: (string | null)[] }>;
+}
+
+/** What has been replaced since the last `keep` or `putBack`. */
+interface Journal extends Replaced {
   madeFolders: string[];
   /** A sync had written all former versions, so they exist on some other node too, or did. */
   hasOnlyCopies?: boolean;
@@ -74,8 +78,17 @@ export class Replacement {
     return fs.existsSync(this.#journalFile);
   }
 
-  /** `folderAccess` is for the folders that have to be made. If this throws, all is as before the call. */
-  write(versions: Versions, folderAccess: (folder: string) => Ownership): void {
+  get replaced(): Replaced | null {
+    const journal = this.#read();
+    return journal && { former: journal.former, places: journal.places };
+  }
+
+  /** `folderAccess` is for the folders that have to be made. If this or `finish` throws, all is as before the call. */
+  write(versions: Versions, folderAccess: (folder: string) => Folder, finish: () => void): void {
+    if (versions.size === 0) {
+      finish();
+      return;
+    }
     const earlier = this.#read();
     const journal = structuredClone(earlier) ?? this.#newJournal();
     const folders = missingFolders([...versions].flatMap(([place, to]) => (to ? place : [])));
@@ -104,6 +117,7 @@ export class Replacement {
       exchange(copies, false);
       for (const folder of folders) makeFolder(folder, folderAccess(folder));
       exchange(withAttributesOf(before, versions), true);
+      finish();
     } catch (error) {
       // Even a rename can fail on a full disk.
       const replaced = [...before].filter(
@@ -186,7 +200,7 @@ export function versionAt(place: string): Version | null {
   return { content, uid, gid, mode: mode & 0o7777, modifiedMs: Math.floor(mtimeMs), attributes };
 }
 
-function markOf(version: Version | null): string | null {
+export function markOf(version: Version | null): string | null {
   if (version === null) return null;
   const { content, mode, uid, gid } = version;
   return typeof content === "string"
@@ -253,7 +267,8 @@ function create(
   return withOpen(path, "wx", (fd) => {
     fs.writeFileSync(fd, content);
     fs.fchownSync(fd, uid, gid);
-    const lost = setAttributes(fd, attributes);
+    // A file system without ACLs has none to remove.
+    const lost = setAttributes(fd, attributes).filter((name) => attributes.get(name) !== NO_ACL);
     fs.fchmodSync(fd, mode);
     fs.futimesSync(fd, seconds, seconds);
     fs.fsyncSync(fd);
@@ -274,7 +289,7 @@ function missingFolders(places: string[]): string[] {
   return [...missing].sort();
 }
 
-function folderAt(place: string): Folder {
+export function folderAt(place: string): Folder {
   const { mode, uid, gid } = fs.statSync(underRoot(place));
   return { mode: mode & 0o7777, uid, gid, attributes: attributesOf(underRoot(place)) };
 }

@@ -37,4 +37,4 @@ export { TAKE_OVER_CHECKS } from "./take-over.ts";
 export { findingLine, findingLines, listed, seconds } from "./text.ts";
 export { type Facts, type MachineFacts, NO_MACHINE } from "./types.ts";
 export { withUnanswered } from "./unanswered.ts";
-export { isAmongUnits, settingsTestsOf, unitsOfAgent } from "./units.ts";
+export { isAmongUnits, type SettingsTest, settingsTestsOf, unitsOfAgent } from "./units.ts";

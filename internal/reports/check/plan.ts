@@ -16,7 +16,7 @@ import { type DataWatch, dataWatchesOf } from "./data.ts";
 import { type Need, needsOf } from "./needs.ts";
 import { allPrimariesOf, isStorage, type Primitive, primitivesIn } from "./primitives.ts";
 import { type SettingsPlan, settingsPlanOf } from "./service-files.ts";
-import { CLUSTER_UNITS, configTestOf, isRunAsUnit, unitsOf } from "./units.ts";
+import { CLUSTER_UNITS, configTestOf, isRunAsUnit, type SettingsTest, unitsOf } from "./units.ts";
 
 /** A management board has only a few sessions, so not every node asks it. */
 const ASKERS = 2;
@@ -42,7 +42,7 @@ export interface NodePlan {
   resourceUnits: string[];
   validations: Validation[];
   /** Commands by which services test their own configuration files. */
-  configTests: { resource: string; argv: string[]; file: string }[];
+  configTests: SettingsTest[];
   /** The file systems that the cluster has mounted on this node. */
   volumes: { resource: string; path: string }[];
   devices: { device: FenceDevice; targets: string[] }[];
@@ -72,9 +72,7 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     validations: node === undefined ? [] : validations(working, own, node),
     configTests: own.flatMap((primitive) => {
       const test = primitive.wanted ? configTestOf(primitive) : null;
-      return test && node && !missingOn(node, primitive.resource).some(isStorage)
-        ? { resource: primitive.id, ...test }
-        : [];
+      return test && node && !missingOn(node, primitive.resource).some(isStorage) ? test : [];
     }),
     volumes: all.flatMap(({ id, resource, activeOn }) => {
       if (resource.type !== "Filesystem" || node === undefined || !activeOn.includes(node))

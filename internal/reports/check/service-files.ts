@@ -1,20 +1,21 @@
 /** What the configuration says about the settings of each resource. The node finds the files from that. */
-import { addressOf, healthCheckOf, pathList } from "../../foundations/cib/mod.ts";
+import { addressOf, healthCheckOf, pathList, servicesOf } from "../../foundations/cib/mod.ts";
 import { lineage } from "../forecast/mod.ts";
 import { pathsNamedIn, plainPath } from "../settings/mod.ts";
 import { needsOf } from "./needs.ts";
 import { isAddress, isStorage, type Primitive } from "./primitives.ts";
 import { parametersOf } from "./relations.ts";
-import { unitsOf } from "./units.ts";
+import { testProgramsOf, unitsOf } from "./units.ts";
 
 export interface ResourceFiles {
   resource: string;
+  service: string;
   units: string[];
   /** An agent starts the program, so only the packages of the units matter, and not their definitions. */
   isAgent: boolean;
   /** The files that its parameters give as its configuration. */
   configured: string[];
-  /** Those in its command line, and the program of its health check. */
+  /** Those in its command line, and the programs of its health check and its test. */
   named: string[];
   /** Those in the meta attribute `settings-files`. */
   listed: string[];
@@ -40,9 +41,13 @@ export function settingsPlanOf(
   all: readonly Primitive[],
 ): SettingsPlan {
   const needed = new Set(needsOf(all).map(({ name }) => name));
+  const cib = all[0]?.resource.xml.ancestor("cib");
+  const services = cib ? servicesOf(cib) : [];
+  const serviceOf = (id: string): string =>
+    services.find(({ resources }) => resources.includes(id))?.name ?? id;
   const resources = own
     .filter(({ resource }) => !resource.fenceDevice && !isAddress(resource) && !isStorage(resource))
-    .map((primitive) => filesOf(primitive, needed))
+    .map((primitive) => ({ ...filesOf(primitive, needed), service: serviceOf(primitive.id) }))
     .filter(({ units, configured, named, listed }) => [units, configured, named, listed].flat()[0]);
   const mounts = all.flatMap((each) => {
     const { directory, link } = parametersOf(each);
@@ -52,7 +57,10 @@ export function settingsPlanOf(
   return { node, resources, mounts: mounts.map(plainPath), floating };
 }
 
-function filesOf(primitive: Primitive, needed: ReadonlySet<string>): ResourceFiles {
+function filesOf(
+  primitive: Primitive,
+  needed: ReadonlySet<string>,
+): Omit<ResourceFiles, "service"> {
   const { id, resource } = primitive;
   const listed = pathList(resource.meta.get("settings-files") ?? "").map(plainPath);
   const files = { resource: id, isAgent: resource.cls === "ocf", listed };
@@ -68,6 +76,7 @@ function filesOf(primitive: Primitive, needed: ReadonlySet<string>): ResourceFil
     named: [
       ...pathsNamedIn(`${command} ${cmdline_options}`),
       ...(check?.ok && check.value.target.type === "program" ? [check.value.target.path] : []),
+      ...testProgramsOf(primitive),
     ],
   };
 }

@@ -20,7 +20,7 @@ import { NEED_CHECKS } from "./checks/needs.ts";
 import { NODE_CHECKS } from "./checks/nodes.ts";
 import { PARAMETER_CHECKS } from "./checks/parameters.ts";
 import { RECOVERY_CHECKS } from "./checks/recoveries.ts";
-import { SERVICE_FILE_CHECKS } from "./checks/service-files.ts";
+import { SERVICE_FILE_CHECKS, SETTINGS_STATE_CHECKS } from "./checks/service-files.ts";
 import { SETTING_CHECKS } from "./checks/settings.ts";
 import { WATCHDOG_CHECKS } from "./checks/watchdogs.ts";
 import type { Cluster } from "./cluster.ts";
@@ -35,7 +35,11 @@ const OF_CLUSTER = {
   "Agents and capacity": AGENT_CHECKS,
   Fencing: [...FENCING_CHECKS, ...WATCHDOG_CHECKS],
   Nodes: NODE_CHECKS,
-  "What resources need on the nodes": [...SERVICE_FILE_CHECKS, ...NEED_CHECKS],
+  "What resources need on the nodes": [
+    ...SERVICE_FILE_CHECKS,
+    ...SETTINGS_STATE_CHECKS,
+    ...NEED_CHECKS,
+  ],
   Data: DATA_CHECKS,
   Constraints: [...CONSTRAINT_CHECKS, ...DEPENDENCY_CHECKS],
   Parameters: PARAMETER_CHECKS,

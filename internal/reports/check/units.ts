@@ -1,8 +1,14 @@
 /** The systemd units that bear on a cluster. */
 
 import { unitName } from "../../engine/executor/mod.ts";
-import { knownAgent, knownUnit } from "../../foundations/cib/mod.ts";
+import {
+  type ConfigTest,
+  isCheckProgram,
+  knownAgent,
+  knownUnit,
+} from "../../foundations/cib/mod.ts";
 import type { Primitive } from "./primitives.ts";
+import { parametersOf } from "./relations.ts";
 
 export const CLUSTER_UNITS: readonly string[] = [
   "corosync.service",
@@ -33,21 +39,37 @@ export function isRunAsUnit({ resource: { cls, type } }: Primitive): boolean {
   return cls !== "ocf" || type === "nfsserver";
 }
 
-export function configTestOf({
-  resource: { cls, type },
-}: Primitive): { file: string; argv: string[] } | null {
-  return (cls !== "ocf" && knownUnit(type).configTest) || null;
+/** How a resource tests its settings: by the administrator's program, or in the way that is known for it. */
+export type SettingsTest = { resource: string } & (
+  | { program: string }
+  | { known: ConfigTest; unit: string | undefined; parameters: Record<string, string | undefined> }
+);
+
+/** The one in the meta attribute `settings-test`, if it may be run. */
+export function testProgramsOf({ resource }: Primitive): string[] {
+  return [resource.meta.get("settings-test")?.trim() ?? ""].filter(isCheckProgram);
 }
 
-/** The commands by which these resources test their settings before a reload. */
-export function settingsTestsOf(
-  all: readonly Primitive[],
-  ids: readonly string[],
-): { resource: string; file: string; argv: string[] }[] {
-  return all.flatMap((each) => {
-    const test = configTestOf(each) ?? knownUnit(each.resource.type).reloadTest;
-    return test && each.resource.cls !== "ocf" && ids.includes(each.id)
-      ? { resource: each.id, ...test }
-      : [];
-  });
+/** The test that every check runs. */
+export function configTestOf(primitive: Primitive): SettingsTest | null {
+  const { cls, type } = primitive.resource;
+  return knownTest(primitive, cls === "ocf" ? undefined : knownUnit(type).configTest);
+}
+
+/** The tests that a sync runs. */
+export function settingsTestsOf(all: readonly Primitive[], ids: readonly string[]): SettingsTest[] {
+  return all
+    .filter(({ id }) => ids.includes(id))
+    .flatMap((each): SettingsTest | [] => {
+      const [{ cls, type }, [program]] = [each.resource, testProgramsOf(each)];
+      if (program !== undefined) return { resource: each.id, program };
+      const known = cls === "ocf" ? knownAgent(type).agentTest : knownUnit(type).syncTest;
+      return configTestOf(each) ?? knownTest(each, known) ?? [];
+    });
+}
+
+function knownTest(primitive: Primitive, known: ConfigTest | undefined): SettingsTest | null {
+  if (known === undefined) return null;
+  const [unit] = primitive.resource.cls === "ocf" ? [] : unitsOf(primitive);
+  return { resource: primitive.id, known, unit, parameters: parametersOf(primitive) };
 }

@@ -47,7 +47,23 @@ export function accept(own: Collected, changes: readonly Change[]): Acceptance {
   for (const { change, place } of acceptance.accepted)
     if (place !== null && ancestryOf(folderOf(place)).some((each) => written.has(each)))
       acceptance.refused.set(change.path, "foreign");
+  for (const path of danglingLinks(own, acceptance.accepted))
+    if (!acceptance.refused.has(path)) acceptance.refused.set(path, "dangling");
   return acceptance;
+}
+
+/** Such as the link that enables a module, on a node that lacks the module's package. */
+function danglingLinks({ places }: Collected, accepted: readonly Accepted[]): string[] {
+  const changed = accepted.flatMap(({ change, place }) => (place ? { ...change, place } : []));
+  const made = new Set(changed.flatMap(({ file, place }) => (file ? place : [])));
+  const above = new Set([...made].flatMap(ancestryOf));
+  const gone = new Set(changed.flatMap(({ file, place }) => (file ? [] : place)));
+  return changed.flatMap(({ path, file, place }) => {
+    const target = file?.needsTarget ? places.follow(place, file.link ?? "") : null;
+    if (target === null || above.has(target) || ancestryOf(target).some((each) => made.has(each)))
+      return [];
+    return places.files.stat(target) === null || gone.has(target) ? path : [];
+  });
 }
 
 function verdictOn(own: Collected, change: Change, named: ReadonlySet<string>): Accepted | Refusal {

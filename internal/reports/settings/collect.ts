@@ -186,8 +186,7 @@ class Search {
 
 /** Where a link at `place` leads; null if no settings can be there. A folder below /var holds data. */
 export function linkTarget(places: Places, place: string, link: string): string | null {
-  const path = link.startsWith("/") ? link : `${place.slice(0, place.lastIndexOf("/"))}/${link}`;
-  const real = places.resolve(path);
+  const real = places.follow(place, link);
   if (real === null || places.has(real)) return real;
   const isData = real.startsWith("/var/") && places.files.stat(real)?.kind === "folder";
   return isData ? null : places.admit(real);

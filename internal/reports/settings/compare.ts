@@ -1,6 +1,8 @@
 /** What a node tells `muster check` of a service's settings, and which files then differ. */
 import { z } from "zod";
+import { descendsFrom, hasContent } from "./base.ts";
 import { type Collected, covers } from "./collect.ts";
+import type { Base } from "./protocol.ts";
 
 /** It has no content, and no digest that is long enough to confirm a guess of it. */
 export const ReportedSettings = z.object({
@@ -17,14 +19,26 @@ export const ReportedSettings = z.object({
   leftOut: z.array(z.string()),
   isTooMany: z.boolean(),
   foldersChangedMs: z.number(),
+  /** Absent before the node's first sync: the files that have changed since the last, and the versions of all. */
+  base: z
+    .object({ edited: z.array(z.string()), lineages: z.record(z.string(), z.array(z.string())) })
+    .optional(),
+  /** Neither a start nor a test has shown that these files work on this node. */
+  isUntried: z.boolean().optional(),
 });
 export type ReportedSettings = z.infer<typeof ReportedSettings>;
 
-export function reportedOf(collected: Collected): ReportedSettings {
+export function reportedOf(collected: Collected, base: Base | null): ReportedSettings {
   const { files, places: _, ...rest } = collected;
   const compared = [...(rest.isTooMany ? [] : files)].filter(([, file]) => !file.isGenerated);
+  const marks = Object.entries(base ?? {}).filter(([path]) => covers(rest.scope, path));
+  const edited = [...new Set([...files.keys(), ...marks.map(([path]) => path)])].filter(
+    (path) => !hasContent(base?.[path]?.state ?? null, files.get(path)?.exact),
+  );
+  const lineages = Object.fromEntries(marks.map(([path, { lineage }]) => [path, lineage]));
   return {
     ...rest,
+    ...(base && !rest.isTooMany && { base: { edited, lineages } }),
     ...(rest.isTooMany && { scope: {} }),
     files: Object.fromEntries(
       compared.map(([path, { digest, neutral, modifiedMs, changedMs }]) => [
@@ -40,8 +54,10 @@ export interface Difference {
   /** The nodes with the same copy, the most first. Those without the file are one of these groups. */
   groups: string[][];
   missing: string[];
-  /** The nodes with the copy that was modified last. */
+  /** The nodes that have changed or removed it last. Without a base on all nodes, that goes by the times. */
   newest: string[];
+  /** Several of these have changed it, each in its own way. */
+  isConflict: boolean;
   /** The copies differ only in their nodes' own names and addresses. */
   isPersonal: boolean;
   /** When it last changed on any node. */
@@ -65,11 +81,18 @@ export function differencesOf(reports: ReadonlyMap<string, ReportedSettings>): D
     const latestMs = (group: typeof copies): number =>
       Math.max(...group.map(({ file }) => file?.modifiedMs ?? -1));
     const names = (group: typeof copies): string[] => group.map(({ node }) => node);
+    const latest = copies.every(({ report }) => report.base)
+      ? groups.filter((group) =>
+          group.some(({ report }) => !isSuperseded(path, report, copies, group)),
+        )
+      : [];
+    if (latest.length === 0) latest.push(groups.toSorted((a, b) => latestMs(b) - latestMs(a))[0]!);
     return {
       path,
       groups: groups.toSorted((a, b) => b.length - a.length).map(names),
       missing: names(same.get(undefined) ?? []),
-      newest: names(groups.toSorted((a, b) => latestMs(b) - latestMs(a))[0]!),
+      newest: names(latest.flat()),
+      isConflict: latest.length > 1,
       isPersonal: alike.size === 1,
       changedMs: Math.max(
         ...copies.map((each) => each.file?.changedMs ?? each.report.foldersChangedMs),
@@ -77,4 +100,19 @@ export function differencesOf(reports: ReadonlyMap<string, ReportedSettings>): D
     };
   });
   return differences.sort((a, b) => b.changedMs - a.changedMs);
+}
+
+/** Whether a node outside its own `group` has built on this node's copy. */
+function isSuperseded<Copy extends { report: ReportedSettings }>(
+  path: string,
+  own: ReportedSettings,
+  all: readonly Copy[],
+  group: readonly Copy[],
+): boolean {
+  const markOf = ({ base }: ReportedSettings) =>
+    base?.lineages[path] && { lineage: base.lineages[path] };
+  return (
+    !own.base?.edited.includes(path) &&
+    all.some((other) => !group.includes(other) && descendsFrom(markOf(other.report), markOf(own)))
+  );
 }

@@ -73,6 +73,11 @@ export class Places {
     return at || "/";
   }
 
+  /** Where a link at `place` leads. */
+  follow(place: string, link: string): string | null {
+    return this.resolve(link.startsWith("/") ? link : `${folderOf(place)}/${link}`);
+  }
+
   /** Where the entry itself is, also if it is a link. */
   locate(path: string): string | null {
     const folder = this.resolve(folderOf(path));

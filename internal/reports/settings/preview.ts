@@ -81,10 +81,10 @@ interface Copy {
 }
 
 /**
- * Whether the receiver would lose its own name or address. Installations write their host's name into many files,
- * so a name counts only if the sender's copy has the sender's instead, or if the file would go.
+ * Whether the receiver's own name or address would be `swapped` for the sender's, or else be `lost`. Installations
+ * write their host's name into many files, so a name counts as lost only if the file would go.
  */
-export function holdsIdentity(receiver: Copy, sender: Copy): boolean {
+export function fateOfIdentity(receiver: Copy, sender: Copy): "swapped" | "lost" | null {
   const wordsOf = (own: Copy, peer: Copy): string[] => {
     const pattern = identityPattern(own.identity.filter((word) => !peer.identity.includes(word)));
     const theirs = new Set(settingLines(peer.bytes).match(pattern));
@@ -95,9 +95,8 @@ export function holdsIdentity(receiver: Copy, sender: Copy): boolean {
     );
   };
   const lost = wordsOf(receiver, sender);
-  const isOwn =
-    lost.some((word) => /^[\d.]+$|:/.test(word)) ||
-    (lost.length > 0 && (sender.bytes.length === 0 || wordsOf(sender, receiver).length > 0));
   // An index such as aliases.db notes the host that has made it, and works on any.
-  return isOwn && !receiver.bytes.includes(0);
+  if (lost.length === 0 || receiver.bytes.includes(0)) return null;
+  if (wordsOf(sender, receiver).length > 0) return "swapped";
+  return sender.bytes.length === 0 || lost.some((word) => /^[\d.]+$|:/.test(word)) ? "lost" : null;
 }

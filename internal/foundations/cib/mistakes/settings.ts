@@ -1,6 +1,12 @@
 import { nearest, parseBoolean, parseScore, readableInterval } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { isHostName, parseCheckTarget, parseStatuses } from "../health-settings.ts";
+import {
+  CHECK_FOLDER,
+  isCheckProgram,
+  isHostName,
+  parseCheckTarget,
+  parseStatuses,
+} from "../health-settings.ts";
 import { parseIntervalMs } from "../interval.ts";
 import {
   CLUSTER_OPTIONS,
@@ -137,6 +143,8 @@ function valueMistake({ type, values }: Setting, value: string): string | null {
     return "is not understood; write a TCP port such as 443, or none";
   if (type === "paths" && !pathList(value).every((path) => /^\/[^*?]+$/.test(path)))
     return "is not understood; write absolute paths without patterns, such as /opt/shop/config,/opt/shop/.env";
+  if (type === "program" && !isCheckProgram(value.trim()))
+    return `cannot be run; put a script into ${CHECK_FOLDER}/NAME, and name it without arguments`;
   const target = type === "check" ? parseCheckTarget(value) : null;
   if (target?.ok === false) return target.error;
   if (type === "switch" && parseBoolean(value) === null)

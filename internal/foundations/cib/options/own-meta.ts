@@ -65,6 +65,11 @@ export const OWN_META = [
     short: "Further files and folders that are the resource's settings, separated by commas",
   },
   {
+    name: "settings-test",
+    type: "program",
+    short: "A program that tests the resource's settings on each node that a sync gives files",
+  },
+  {
     name: "muster-watch",
     type: "boolean",
     default: "true",

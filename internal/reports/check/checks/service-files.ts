@@ -4,7 +4,7 @@ import { rollingValue, servicesOf } from "../../../foundations/cib/mod.ts";
 import { type Message, nameList, say } from "../../../foundations/messages/mod.ts";
 import { primitivesNamed } from "../../forecast/mod.ts";
 import { type Difference, differencesOf, type ReportedSettings } from "../../settings/mod.ts";
-import { findingId } from "../../status/mod.ts";
+import { type Facts, findingId } from "../../status/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
 import type { Check, Found } from "../types.ts";
 
@@ -100,6 +100,36 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
   },
 ];
 
+/** They say nothing that `muster apply` should repeat for each new service. */
+export const SETTINGS_STATE_CHECKS: readonly Check<Cluster>[] = [
+  {
+    id: "settings-untried",
+    title:
+      "an idle node on which a service has been neither started nor tested with today's settings",
+    basis: "observed",
+    severity: "notice",
+    *find(cluster) {
+      const { working, reports } = cluster;
+      for (const { name, programs } of servicesOf(working.cib)) {
+        const running = programs.flatMap((id) => runningNodes(cluster, id));
+        // A remote node has no record of its starts.
+        const nodes = reports
+          .filter(({ node }) => !running.includes(node) && !working.nodesByName.get(node)?.isRemote)
+          .filter(({ settings }) => programs.some((id) => settings?.[id]?.isUntried))
+          .map(({ node }) => node);
+        if (nodes.length === 0 || running.length === 0) continue;
+        yield {
+          subject: name,
+          nodes,
+          resources: programs,
+          text: say("settings-untried.text", { name, nodes: nameList(nodes) }),
+          fix: shell`muster drill ${name}`,
+        };
+      }
+    },
+  },
+];
+
 function reportsOn({ reports }: Cluster, resource: string): Map<string, ReportedSettings> {
   return new Map(
     reports.flatMap(({ node, settings }) =>
@@ -135,7 +165,7 @@ function findingOf(name: string, id: string, difference: Difference, running: st
 /** The newest copy need not be the right one: a new node has the defaults that its packages have just written. */
 function textOf(
   id: string,
-  { path: file, groups, missing, newest }: Difference,
+  { path: file, groups, missing, newest, isConflict }: Difference,
   running: string[],
 ): Message {
   const [nodes, others] = [nameList(groups.slice(1).flat()), nameList(groups[0]!)];
@@ -143,6 +173,8 @@ function textOf(
     missing.length > 0
       ? say(`${DIFFERS}.missing`, { id, file, nodes: nameList(missing) })
       : say(`${DIFFERS}.text`, { id, file, nodes, others });
+  if (isConflict) return say(`${DIFFERS}.conflict`, { what, nodes: nameList(newest) });
+  if (newest.every((node) => missing.includes(node))) return say(`${DIFFERS}.removed`, { what });
   const text = say(`${DIFFERS}.newest`, { what, newest: nameList(newest) });
   return running.length === 0 || running.some((node) => newest.includes(node))
     ? text
@@ -151,7 +183,7 @@ function textOf(
 
 /** The files of these resources that differ on purpose, by the administrator's word. */
 export function acknowledgedFiles(
-  acknowledged: readonly string[],
+  { acknowledged = [] }: Pick<Facts, "acknowledged">,
   resources: readonly string[],
 ): string[] {
   const prefixes = resources.map((id) => findingId(DIFFERS, `${id}:`));

@@ -350,6 +350,7 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     "muster sync web",
   ],
   ["settings-not-synced", { silent: "unreachable", reports: { missedBySync: { web: ["node2"] } } }],
+  ["settings-untried", { report: settings({ a: "1" }, { isUntried: true }) }, "muster drill web"],
   ["settings-not-compared", { report: settings({}, { leftOut: ["/etc/web/large"] }) }],
   ["set-up-at-boot", { report: { rivals: [{ resource: "web", file: "/etc/fstab" }] } }],
   [

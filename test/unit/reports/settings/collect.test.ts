@@ -72,7 +72,9 @@ async function findingsAfter(tree: Tree, ofNode2: Tree, ofOthers: Tree = {}) {
     reports: { settings: await one.report() },
     report: { settings: await two.report() },
   });
-  return findings.map(({ severity, text }) => `${severity}: ${text}`);
+  return findings
+    .filter(({ kind }) => kind !== "settings-untried")
+    .map(({ severity, text }) => `${severity}: ${text}`);
 }
 
 test("a finding names the file, the nodes and the newest copy", async () => {

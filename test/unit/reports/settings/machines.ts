@@ -6,12 +6,13 @@ import { printXml } from "../../../../internal/foundations/xml/mod.ts";
 import { reportSettings } from "../../../../internal/operations/settings/mod.ts";
 import {
   changesOn,
+  listingOf,
   ownSettings,
   receive,
   signed,
 } from "../../../../internal/operations/sync/mod.ts";
 import { clusterOf, planFor } from "../../../../internal/reports/check/mod.ts";
-import type { SyncStep } from "../../../../internal/reports/settings/mod.ts";
+import type { Acknowledged, SyncStep } from "../../../../internal/reports/settings/mod.ts";
 import { paperCluster, TIME } from "../../../harness/paper-cluster.ts";
 import { typed, unitResource } from "../check/cases.ts";
 
@@ -24,6 +25,8 @@ export class Machine {
   readonly name: string;
   readonly root: string;
   readonly cib;
+  /** How far its clock is ahead. */
+  skewS = 0;
 
   constructor(name: string, root: string, tree: Tree, meta = "") {
     this.name = name;
@@ -44,14 +47,15 @@ export class Machine {
   /** Each call is a second later than the one before, on any machine. */
   edit(tree: Tree): void {
     seconds += 1;
+    const now = seconds + this.skewS;
     for (const [path, text] of Object.entries(tree)) {
       const file = this.at(path);
       fs.mkdirSync(dirname(file), { recursive: true });
       fs.rmSync(file, { force: true, recursive: true });
       if (text?.startsWith("-> ")) fs.symlinkSync(text.slice(3), file);
       else if (text !== null) fs.writeFileSync(file, text, { mode: 0o644 });
-      if (text !== null) fs.lutimesSync(file, seconds, seconds);
-      fs.utimesSync(dirname(file), seconds, seconds);
+      if (text !== null) fs.lutimesSync(file, now, now);
+      fs.utimesSync(dirname(file), now, now);
     }
   }
 
@@ -100,16 +104,25 @@ export class Machine {
     return this.as(() => receive(request));
   }
 
-  async changesOn(other: Machine, acknowledged: string[] = []) {
+  async asSender() {
     const own = await this.settings();
-    const found = await this.as(() => changesOn(own, acknowledged, (step) => other.ask(step)));
+    return {
+      node: this.name,
+      own,
+      listing: await this.as(() => listingOf(own, "shop", this.name)),
+    };
+  }
+
+  async changesOn(other: Machine, acknowledged: Acknowledged = []) {
+    const sender = await this.asSender();
+    const found = await this.as(() => changesOn(sender, acknowledged, (step) => other.ask(step)));
     if (!found.ok) throw new Error(found.error);
     return found.value;
   }
 
-  /** Without `keep`. */
-  async sendTo(other: Machine, acknowledged: string[] = []): Promise<void> {
-    const { offer } = await this.changesOn(other, acknowledged);
+  /** As 0.7.0 does it, without a base, and without `keep`. */
+  async sendTo(other: Machine): Promise<void> {
+    const { offer } = await this.changesOn(other);
     const written = await other.ask({ step: "write", offer });
     if (!written.ok) throw new Error(written.error);
   }
@@ -119,4 +132,10 @@ export function pair(folder: string, tree: Tree, meta = ""): [Machine, Machine] 
   const root = fs.mkdtempSync(`${folder}/pair-`);
   const [second, first] = [2, 1].map((n) => new Machine(`node${n}`, `${root}/${n}`, tree, meta));
   return [first!, second!];
+}
+
+export function trio(folder: string, tree: Tree): [Machine, Machine, Machine] {
+  const root = fs.mkdtempSync(`${folder}/trio-`);
+  const all = [3, 2, 1].map((n) => new Machine(`node${n}`, `${root}/${n}`, tree));
+  return [all[2]!, all[1]!, all[0]!];
 }

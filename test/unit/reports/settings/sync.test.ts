@@ -6,11 +6,12 @@ import {
   setAttributes,
   withDescriptor,
 } from "../../../../internal/host/files/mod.ts";
-import { receive, withoutPersonal } from "../../../../internal/operations/sync/mod.ts";
+import { receive } from "../../../../internal/operations/sync/mod.ts";
 import type { Change } from "../../../../internal/reports/settings/mod.ts";
 import { musterBinary } from "../../../harness/sandbox-fixture.ts";
 import { scratch } from "../../../harness/scratch.ts";
 import { type Machine, pair, type Tree } from "./machines.ts";
+import { sync } from "./syncs.ts";
 
 const at = scratch();
 const MAIN = "/etc/shop/shop.conf";
@@ -58,11 +59,11 @@ test("the other node gets the same files, and keeps the former ones", async () =
   expect(two.tree()).toEqual(one.tree());
   expect(fs.statSync(two.at("/etc/tls/site")).mode & 0o777).toBe(0o710);
   expect([await told(one, two), await told(two, one)]).toEqual([[], []]);
-  expect((await one.changesOn(two)).isOpen).toBe(true);
+  expect((await one.changesOn(two)).listing.isOpen).toBe(true);
   const kept = await two.ask({ step: "keep" });
   expect(fs.readFileSync(two.at(`${kept.ok && kept.value}${MAIN}`), "utf8")).toBe(BEFORE[MAIN]);
   expect(fs.statSync(two.at("/var/lib/muster/sync")).mode & 0o777).toBe(0o700);
-  expect((await one.changesOn(two)).isOpen).toBe(false);
+  expect((await one.changesOn(two)).listing.isOpen).toBe(false);
 });
 
 test("a node's own version outlasts any number of syncs, and its folders have their true modes", async () => {
@@ -93,7 +94,7 @@ test("a file with the node's own name is neither replaced nor removed by force",
   const [one, two] = edited({ "/etc/shop/own": "node1 key-1", "/etc/shop/new": "" });
   const own = { "/etc/shop/own": "node2 key-2", "/etc/shop/other": "node2 key-3" };
   two.edit(own);
-  await two.ask({ step: "write", offer: withoutPersonal(await one.changesOn(two)).offer });
+  await sync(one, [two], { force: true });
   expect(two.tree()).toEqual({ ...one.tree(), ...own });
 });
 
