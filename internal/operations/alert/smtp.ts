@@ -12,6 +12,9 @@ import { authorities, LONGEST_REASON, TIMEOUT_MS } from "./request.ts";
 /** No option names this file, or the right to change an alert would be a right to send any file's content. */
 const PASSWORD_FILE = "/etc/muster/smtp-password";
 
+/** Each that is silent costs a timeout. */
+const MOST_ADDRESSES = 3;
+
 /** The value names the server. The error says why it has not taken the mail. */
 export async function sendBySmtp(
   { host, port, isTls }: MailServer,
@@ -28,43 +31,54 @@ export async function sendBySmtp(
   const trusted = isStrict ? authorities(ca) : ok([]);
   if (!trusted.ok) return trusted;
   const { createTransport } = await import("nodemailer");
-  const transport = createTransport({
-    host: await addressOf(host),
+  const settings = {
     ...(isIP(host) === 0 && { servername: host }),
     port,
     secure: isTls,
     requireTLS: isStrict,
+    opportunisticTLS: !isStrict,
     tls: isStrict ? { ca: trusted.value } : { rejectUnauthorized: false },
     ...(user !== "" && { auth: { user, pass: pass.value }, forceAuth: true }),
     dnsTimeout: TIMEOUT_MS,
     connectionTimeout: TIMEOUT_MS,
     greetingTimeout: TIMEOUT_MS,
     socketTimeout: TIMEOUT_MS,
-  });
-  try {
-    const envelope = { from, to: [mail.to] };
-    const headers = { "Auto-Submitted": "auto-generated" };
-    await transport.sendMail({ ...mail, from, envelope, headers });
-    return ok(`${host}:${port}`);
-  } catch (error) {
-    const { code = "", message } = error as NodeJS.ErrnoException;
-    const secrets = new Sought();
-    secrets.add(pass.value);
-    const reason = printable(secrets.hide(message), LONGEST_REASON);
-    return err(`${host}:${port} has not taken the mail (${reason}); ${ADVICE[code] ?? OTHERWISE}`);
-  } finally {
-    transport.close();
+  };
+  const envelope = { from, to: [mail.to] };
+  const headers = { "Auto-Submitted": "auto-generated" };
+  let failure: (NodeJS.ErrnoException & { command?: string }) | undefined;
+  for (const address of await addressesOf(host)) {
+    const transport = createTransport({ ...settings, host: address });
+    try {
+      await transport.sendMail({ ...mail, from, envelope, headers });
+      return ok(`${host}:${port}`);
+    } catch (error) {
+      const refusal = error as NonNullable<typeof failure>;
+      // A server that has answered has the last word. Any other address would repeat it.
+      if (refusal.command !== "CONN") {
+        failure = refusal;
+        break;
+      }
+      failure ??= refusal;
+    } finally {
+      transport.close();
+    }
   }
+  const { code = "", message } = failure!;
+  const secrets = new Sought();
+  secrets.add(pass.value);
+  const reason = printable(secrets.hide(message), LONGEST_REASON);
+  return err(`${host}:${port} has not taken the mail (${reason}); ${ADVICE[code] ?? OTHERWISE}`);
 }
 
-/** The library asks the name servers before /etc/hosts, so no alert would tell of their failure. */
-async function addressOf(host: string): Promise<string> {
-  const found =
-    (await within(
-      TIMEOUT_MS,
-      lookup(host, { all: true }).catch(() => null),
-    )) ?? [];
-  return (found.find(({ family }) => family === 4) ?? found[0])?.address ?? host;
+/** IPv4 first. The library asks the name servers before /etc/hosts, so no alert would tell of their failure. */
+async function addressesOf(host: string): Promise<string[]> {
+  const found = await within(
+    TIMEOUT_MS,
+    lookup(host, { all: true }).catch(() => null),
+  );
+  const all = (found ?? []).sort((a, b) => a.family - b.family).map(({ address }) => address);
+  return all.length === 0 ? [host] : [...new Set(all)].slice(0, MOST_ADDRESSES);
 }
 
 const ADVICE: Record<string, string> = {

@@ -1,9 +1,10 @@
 /** `muster alert test --smtp`, against real mail servers on the loopback address. */
 import { afterAll, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { generate } from "selfsigned";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
 import { mailServer } from "../../../internal/engine/node/mod.ts";
@@ -127,6 +128,40 @@ test(
     const onRcptTo = (_: object, __: object, done: (error: Error) => void) =>
       done(new Error("no relay"));
     expect((await tried({ onRcptTo }, [])).said).toMatch(/550 no relay.*check the recipient/);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a relay whose TLS is out of order gets the mail, but no password",
+  async () => {
+    const lines: string[] = [];
+    const answers: Record<string, string> = {
+      EHLO: "250-relay\r\n250 STARTTLS",
+      STAR: "454 TLS not available",
+      DATA: "354 go on",
+    };
+    const relay = createServer((socket) => {
+      let isInMail = false;
+      socket.on("error", () => undefined).write("220 relay\r\n");
+      createInterface(socket).on("line", (line) => {
+        lines.push(line);
+        if (isInMail && line !== ".") return;
+        isInMail = line === "DATA";
+        socket.write(`${answers[line.slice(0, 4)] ?? "250 ok"}\r\n`);
+      });
+    });
+    await new Promise<void>((listening) => relay.listen(0, "127.0.0.1", listening));
+    const smtp = `127.0.0.1:${(relay.address() as AddressInfo).port}`;
+    const send = (...words: string[]) =>
+      Bun.spawn([musterBinary, "alert", "test", "ops@example.test", "--smtp", smtp, ...words], {
+        env: { MUSTER_ROOT: root },
+        stderr: "ignore",
+      }).exited;
+    writeFileSync(join(root, "etc/muster/smtp-password"), PASSWORD);
+    const codes = [await send(), await send(...LOGIN)];
+    relay.close();
+    expect([codes, lines.filter((line) => /^(DATA|AUTH)/.test(line))]).toEqual([[0, 1], ["DATA"]]);
   },
   LIMIT_MS,
 );
