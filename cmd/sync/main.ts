@@ -108,7 +108,8 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
   if (given.restart && given["no-reload"]) throw new NotStarted("choose --restart or --no-reload");
   const [waitS, now] = [waitSeconds(given), await clusterNow()];
   const service = wholeService(now, given._[0]!);
-  const nodes = new SyncNodes(service.name, now.facts.seenFrom);
+  const remote = now.working.nodes.filter(({ isRemote }) => isRemote).map(({ name }) => name);
+  const nodes = new SyncNodes(service.name, now.facts.seenFrom, remote);
   const prepare = given.back ? prepareBack : prepareSync;
   const prepared = await prepare(now, service, nodes, given.force === true);
   const { transfer, doubts, missed } = prepared;

@@ -54,6 +54,10 @@ export interface KnownAgent {
   agentTest?: ConfigTest;
 }
 
+/** What ocf:muster:postgresql adds to pg_hba.conf. */
+export const AGENTS_HBA_LINE =
+  "host replication,postgres muster_replication samenet scram-sha-256\n";
+
 export const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
 
 const STORAGE = { data: "storage" } as const;

@@ -45,7 +45,13 @@ export {
   otherJob,
   ownerOf,
 } from "./jobs.ts";
-export { type KnownAgent, knownAgent, knownFamily, knownUnit } from "./known-agents.ts";
+export {
+  AGENTS_HBA_LINE,
+  type KnownAgent,
+  knownAgent,
+  knownFamily,
+  knownUnit,
+} from "./known-agents.ts";
 export { LEASE_MS, LONGEST_LEASE_MS, leaseEndMs, leaseUntil } from "./lease.ts";
 export { longParameters, mayHoldTooLong, refuseLongParameters } from "./long-parameters.ts";
 export { memberRuleInput } from "./member-rules.ts";

@@ -396,9 +396,20 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "selinux-domain.next":
     "请在该节点上运行此命令，然后重启这些守护进程（'muster help platforms'）：",
   "selinux-domain.text": "{node} 在 SELinux 域 {domain} 之外运行 {units}",
+  "certificate-expires.effect": "客户端会拒绝已过期的证书。",
+  "certificate-expires.next":
+    "请续期该证书，并用 'muster sync' 复制它；见 'muster help own-application'。",
+  "certificate-expires.over": "{nodes} 上 {id} 的证书 {file} 已于 {date} 过期",
+  "certificate-expires.text": "{nodes} 上 {id} 的证书 {file} 将于 {date} 过期",
+  "host-key-differs.effect": "服务迁移后，客户端会把服务器当作冒充者，并拒绝连接。",
+  "host-key-differs.next":
+    "请为该服务生成它自己的密钥，在其设置中用 HostKey 指定，然后运行 'muster sync'。同步不会复制 /etc/ssh/ssh_host_*。",
+  "host-key-differs.text": "{id} 使用所在机器的 SSH 主机密钥，而各节点的密钥不同",
   "service-config-broken.effect": "它下次在该节点上会启动失败。",
   "service-config-broken.text": "{id} 在 {nodes} 上拒绝了 {file} 中的配置",
   "service-config-broken.next": "请在这些节点上更正该文件。集群不会复制它。",
+  "service-file-differs.changed-next":
+    "确认该差异之后，又有副本被修改。如果各副本应当一致，请用此 id 运行 'muster check --unacknowledge'，然后同步。否则，请在每个需要该修改的节点上进行修改，然后运行：",
   "service-file-differs.conflict": "{what}；它在 {nodes} 上被分别修改过",
   "service-file-differs.effect": "故障转移后，服务将以不同的设置运行。",
   "service-file-differs.missing": "{nodes} 上缺少 {id} 的文件 {file}",

@@ -487,9 +487,22 @@ export const ENGLISH_FINDINGS = {
   "selinux-domain.next":
     "Run this command on that node, and then restart these daemons ('muster help platforms'):",
   "selinux-domain.text": "{node} runs {units} outside the SELinux domain {domain}",
+  "certificate-expires.effect": "Clients refuse a certificate that has expired.",
+  "certificate-expires.next":
+    "Renew it, and copy it with 'muster sync'; see 'muster help own-application'.",
+  "certificate-expires.over": "The certificate {file} of {id} on {nodes} expired at {date}",
+  "certificate-expires.text": "The certificate {file} of {id} on {nodes} expires at {date}",
+  "host-key-differs.effect":
+    "After a move, its clients take the server for an impostor, and refuse to connect.",
+  "host-key-differs.next":
+    "Give the service a key of its own, name that with HostKey in its settings, and run 'muster sync'. No sync copies /etc/ssh/ssh_host_*.",
+  "host-key-differs.text":
+    "{id} uses the SSH host key of its machine, which differs between the nodes",
   "service-config-broken.effect": "Its next start would fail there.",
   "service-config-broken.text": "{id} refuses its configuration in {file} on {nodes}",
   "service-config-broken.next": "Correct the file on these nodes. The cluster does not copy it.",
+  "service-file-differs.changed-next":
+    "A copy has changed since this difference was acknowledged. If the copies should be equal, run 'muster check --unacknowledge' with this id, and sync. Otherwise make that edit on each node that needs it, and then:",
   "service-file-differs.conflict": "{what}; it was changed in different ways on {nodes}",
   "service-file-differs.effect": "After a failover, the service runs with other settings.",
   "service-file-differs.missing": "The file {file} of {id} is missing on {nodes}",

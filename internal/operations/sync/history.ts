@@ -131,8 +131,9 @@ export class History {
 
   /** Null if it was too large, or has not reached the disk. */
   copyOf(exact: string): Buffer | null {
-    const bytes = disk.read(join(this.#copies, exact));
-    return bytes !== null && exactDigest(bytes) === exact ? Buffer.from(bytes) : null;
+    const read = disk.read(join(this.#copies, exact));
+    const bytes = read && Buffer.from(read);
+    return bytes !== null && exactDigest(bytes) === exact ? bytes : null;
   }
 
   #open(

@@ -14,8 +14,10 @@ const OFFLINE_MS = 3_000;
 export class SyncNodes {
   readonly #service: string;
   readonly #self: string;
+  readonly #remote: readonly string[];
 
-  constructor(service: string, self: string) {
+  constructor(service: string, self: string, remote: readonly string[]) {
+    this.#remote = remote;
     this.#service = service;
     this.#self = self;
   }
@@ -35,7 +37,7 @@ export class SyncNodes {
 
   /** The error names the node. */
   readonly ask = async (node: string, step: SyncStep): Promise<Result<unknown>> => {
-    const request = signed({ node, service: this.#service, ...step });
+    const request = signed({ node, service: this.#service, ...step }, this.#remote.includes(node));
     const asked =
       node === this.#self ? null : await askNode(node, "syncSettings", request, STEP_MS);
     if (asked?.ok === false) {

@@ -8,6 +8,7 @@ import {
   type Collected,
   collect,
   type Listing,
+  type Sources,
   type Stat,
 } from "../../reports/settings/mod.ts";
 import { packagesOfUnits } from "../packages/mod.ts";
@@ -45,7 +46,7 @@ export async function ownSettings(
     .catch(({ message }: Error) => {
       throw new SyncError(`the settings of ${service.name} cannot be found, because ${message}`);
     });
-  const of = (key: keyof (typeof each)[number]): string[] =>
+  const of = (key: keyof Sources | "environment"): string[] =>
     each.flatMap((sources) => sources[key]);
   const identity = identityOf(plan);
   const disk = new Disk(identity);
@@ -100,7 +101,7 @@ export function ownershipOf({
 export function listOf({ files, places }: Collected): Listing["files"] {
   return Object.fromEntries(
     [...files].map(([path, file]) => {
-      const { uid: _uid, gid: _gid, changedMs: _changedMs, ...rest } = file;
+      const { uid: _uid, gid: _gid, changedMs: _changedMs, pem: _pem, ...rest } = file;
       return [path, { ...rest, ...accessOf(file, file.isOnlyLink ? null : places.resolve(path)) }];
     }),
   );

@@ -1,21 +1,43 @@
-/** pcsd lets in whoever knows the password of hacluster. Only root can read the ring's key, so a request proves that too. */
+/**
+ * pcsd lets in whoever knows the password of hacluster. Only root can read the ring's key, so a request proves that too.
+ * A node without that key, such as a remote node, goes by the key that it shares with the cluster's engines.
+ */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { disk } from "../../host/files/mod.ts";
-import { Paths, underRoot } from "../../host/os/mod.ts";
+import { Paths, readDefaults, underRoot } from "../../host/os/mod.ts";
 import type { SignedRequest, SyncRequest } from "../../reports/settings/mod.ts";
 
-/** Empty on a node without that key, such as a remote node. */
-function proofOf(request: string): string {
-  const key = disk.read(underRoot(Paths.corosyncAuthkey));
-  return key === null ? "" : createHmac("sha256", key).update(`sync ${request}`).digest("hex");
+/** Those that this node has, the ring's first. */
+function ownKeys(): { path: string; key: Uint8Array }[] {
+  const ofEngines = readDefaults()["PCMK_authkey_location"] || Paths.pacemakerAuthkey;
+  return [Paths.corosyncAuthkey, ofEngines].flatMap((path) => {
+    const key = disk.read(underRoot(path));
+    return key?.length ? { path, key } : [];
+  });
 }
 
-export function signed(wanted: SyncRequest): SignedRequest {
+function proofOf(key: Uint8Array, request: string): string {
+  return createHmac("sha256", key).update(`sync ${request}`).digest("hex");
+}
+
+/** A remote node gets a proof for each key, because the sender cannot know whether it has the ring's. */
+export function signed(wanted: SyncRequest, isForRemote = false): SignedRequest {
   const request = JSON.stringify(wanted);
-  return { request, proof: proofOf(request) };
+  const keys = ownKeys().slice(0, isForRemote ? 2 : 1);
+  return { request, proof: keys.map(({ key }) => proofOf(key, request)).join(" ") };
 }
 
-export function isProven({ request, proof }: SignedRequest): boolean {
-  const [right, given] = [Buffer.from(proofOf(request)), Buffer.from(proof)];
-  return right.length === 0 || (right.length === given.length && timingSafeEqual(right, given));
+/** Null if the request is proven. */
+export function doubtAboutProof({ request, proof }: SignedRequest): string | null {
+  const [own] = ownKeys();
+  if (own === undefined)
+    return `no request can be checked without ${Paths.corosyncAuthkey} or ${Paths.pacemakerAuthkey}; give all nodes the same ${Paths.pacemakerAuthkey}`;
+  const right = Buffer.from(proofOf(own.key, request));
+  const isProven = proof
+    .split(" ", 2)
+    .map((each) => Buffer.from(each))
+    .some((given) => given.length === right.length && timingSafeEqual(right, given));
+  if (isProven) return null;
+  const older = own.path === Paths.corosyncAuthkey ? "" : ", and muster 0.8.0 or later";
+  return `the request was not made by root on a node with the same ${own.path}${older}`;
 }

@@ -11,6 +11,7 @@ import {
   accept,
   ancestryOf,
   fateOfIdentity,
+  keepingAgentsLine,
   type Listing,
   type Note,
   type Offer,
@@ -35,7 +36,7 @@ import {
   ownSettings,
   SyncError,
 } from "./own.ts";
-import { isProven } from "./proof.ts";
+import { doubtAboutProof } from "./proof.ts";
 import { type Folder, folderAt, Replacement, type Version, versionAt } from "./replace.ts";
 import { boundFiles, TEST_MS, trial } from "./trial.ts";
 
@@ -45,8 +46,8 @@ const NOTHING = Buffer.alloc(0);
 
 export async function receive(given: SignedRequest): Promise<Result<unknown>> {
   if (!mayCheck()) return err("only root may do that");
-  if (!isProven(given))
-    return err(`the request was not made by root on a node with the same ${Paths.corosyncAuthkey}`);
+  const doubt = doubtAboutProof(given);
+  if (doubt !== null) return err(doubt);
   const request = SyncRequest.safeParse(JSON.parse(given.request));
   if (!request.success) return err("the request is not understood");
   const read = await anyCib();
@@ -224,7 +225,11 @@ function previewOf(own: OwnSettings, offer: Offer, accepted: Accepted, isShown: 
     path,
     isPersonal: fate === "swapped",
     losesIdentity: fate === "lost",
-    lines: (isShown && isPublic && shownLines(path, before, after)) || undefined,
+    lines:
+      (isShown &&
+        isPublic &&
+        shownLines(path, keepingAgentsLine(after, before), keepingAgentsLine(before, after))) ||
+      undefined,
   };
 }
 

@@ -13,7 +13,7 @@ import {
   writeAtomic,
 } from "../../host/files/mod.ts";
 import { Paths, textOrEmpty, underRoot } from "../../host/os/mod.ts";
-import { exactDigest } from "../../reports/settings/mod.ts";
+import { exactDigest, keepingAgentsLine } from "../../reports/settings/mod.ts";
 import { NO_ACL } from "./acl.ts";
 
 /** The former versions of so many syncs are kept for each service. Those that no sync had written are kept for good. */
@@ -116,7 +116,7 @@ export class Replacement {
         makeFolder(folder, folderAt(folder.slice(journal.former.length) || "/"));
       exchange(copies, false);
       for (const folder of folders) makeFolder(folder, folderAccess(folder));
-      exchange(withAttributesOf(before, versions), true);
+      exchange(succeeding(before, versions), true);
       finish();
     } catch (error) {
       // Even a rename can fail on a full disk.
@@ -208,16 +208,20 @@ export function markOf(version: Version | null): string | null {
     : `${exactDigest(content)} ${mode} ${uid}:${gid}`;
 }
 
-/** A new version keeps the ACL and the other attributes of the file that it replaces. */
-function withAttributesOf(before: Versions, versions: Versions): Versions {
+/** A new version keeps the attributes that it does not bring itself, and what an agent has written. */
+function succeeding(before: Versions, versions: Versions): Versions {
   return new Map(
     [...versions].map(([place, version]) => {
-      const kept = [...(before.get(place)?.attributes ?? [])].filter(
-        ([name]) => !OF_CONTENT.test(name),
-      );
+      const old = before.get(place);
+      if (!version || !old) return [place, version];
+      const kept = [...old.attributes].filter(([name]) => !OF_CONTENT.test(name));
+      const content =
+        typeof old.content === "string" || typeof version.content === "string"
+          ? version.content
+          : keepingAgentsLine(old.content, version.content);
       return [
         place,
-        version && { ...version, attributes: new Map([...kept, ...version.attributes]) },
+        { ...version, content, attributes: new Map([...kept, ...version.attributes]) },
       ];
     }),
   );

@@ -1,5 +1,6 @@
 /** From what a service's processes have open and mounted, to the folders of this machine in which it keeps data. */
 import { isWithin } from "../../foundations/base/mod.ts";
+import { ancestryOf, isDeployed } from "../settings/mod.ts";
 import type { DataWatch } from "./data.ts";
 
 /** A row of /proc/PID/mountinfo. */
@@ -69,7 +70,7 @@ export interface Packaged {
 /** Of the paths of a package, the folders in which its program keeps state or a queue. */
 export function stateFoldersIn(paths: readonly string[]): string[] {
   return paths.filter(
-    (path) => /^\/var\/(lib|spool)\/[^/]+$/.test(path) && !COMMON_STATE.test(path),
+    (path) => /^\/var\/((lib|spool)\/[^/]+|named)$/.test(path) && !COMMON_STATE.test(path),
   );
 }
 
@@ -98,7 +99,10 @@ export function localFolders(
     staysBehind(folder) && !watch.mounted.some((each) => isWithin(each, folder));
   const holdsData = (folder: string): boolean =>
     Iterator.from(packaged.filesIn(folder)).some(
-      (path) => !DISPENSABLE.test(path) && !OF_THE_ACCOUNT.test(path.slice(folder.length)),
+      (path) =>
+        !DISPENSABLE.test(path) &&
+        !ancestryOf(path).some(isDeployed) &&
+        !OF_THE_ACCOUNT.test(path.slice(folder.length)),
     );
   const declared = [
     ...new Set([

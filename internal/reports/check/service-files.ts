@@ -19,6 +19,8 @@ export interface ResourceFiles {
   named: string[];
   /** Those in the meta attribute `settings-files`. */
   listed: string[];
+  /** Of ocf:muster:postgresql: the folders in which its postgresql.conf can be. */
+  postgresql?: string[];
 }
 
 export interface SettingsPlan {
@@ -48,7 +50,10 @@ export function settingsPlanOf(
   const resources = own
     .filter(({ resource }) => !resource.fenceDevice && !isAddress(resource) && !isStorage(resource))
     .map((primitive) => ({ ...filesOf(primitive, needed), service: serviceOf(primitive.id) }))
-    .filter(({ units, configured, named, listed }) => [units, configured, named, listed].flat()[0]);
+    .filter(
+      ({ units, configured, named, listed, postgresql = [] }) =>
+        [units, configured, named, listed, postgresql].flat()[0],
+    );
   const mounts = all.flatMap((each) => {
     const { directory, link } = parametersOf(each);
     return { Filesystem: directory, symlink: link }[each.resource.type] ?? [];
@@ -64,7 +69,11 @@ function filesOf(
   const { id, resource } = primitive;
   const listed = pathList(resource.meta.get("settings-files") ?? "").map(plainPath);
   const files = { resource: id, isAgent: resource.cls === "ocf", listed };
-  if (hasIdentity(primitive)) return { ...files, units: [], configured: [], named: [] };
+  const bare = { ...files, units: [], configured: [], named: testProgramsOf(primitive) };
+  // That agent keeps what differs between the replicas in files of its own.
+  if (primitive.agent === "ocf:muster:postgresql")
+    return { ...bare, postgresql: postgresqlFolders(parametersOf(primitive)) };
+  if (hasIdentity(primitive)) return bare;
   const { command = "", cmdline_options = "", ...parameters } = parametersOf(primitive);
   const check = healthCheckOf(resource.xml);
   return {
@@ -79,4 +88,13 @@ function filesOf(
       ...testProgramsOf(primitive),
     ],
   };
+}
+
+function postgresqlFolders({ pgdata, version }: Record<string, string | undefined>): string[] {
+  if (pgdata) return [plainPath(pgdata)];
+  const majors = version ? [version] : Array.from({ length: 28 }, (_, at) => 13 + at);
+  return [
+    ...majors.flatMap((major) => [`/etc/postgresql/${major}/main`, `/var/lib/pgsql/${major}/data`]),
+    "/var/lib/pgsql/data",
+  ];
 }

@@ -75,13 +75,19 @@ function verdictOn(own: Collected, change: Change, named: ReadonlySet<string>): 
   const [stat, listed] = [places.files.stat(entry), own.files.get(path)];
   const real = places.resolve(entry);
   const target = real === null ? null : places.files.stat(real);
+  const isPresent = (): boolean =>
+    bytes !== null &&
+    target?.kind === "file" &&
+    places.files.summary(real!, target)?.exact === exactDigest(bytes);
   if (!places.has(entry)) {
     const isNamed = [sourceOf(entry), real, ...ancestryOf(entry)].some((each) => named.has(each!));
     if (!isNamed || bytes === null) return "foreign";
     if (stat === null) return { change, place: entry, bytes };
-    const present = target?.kind === "file" ? places.files.summary(real!, target) : null;
-    return present?.exact === exactDigest(bytes) ? { change, place: null, bytes } : "uncounted";
+    return isPresent() ? { change, place: null, bytes } : "uncounted";
   }
+  // It may pass for a backup here, because its original has yet to be removed.
+  if (listed === undefined && expected === null && isPresent())
+    return { change, place: null, bytes };
   const isVacant = stat === null || (stat.kind === "link" && real !== null && target === null);
   if (listed === undefined ? expected !== null || !isVacant : listed.exact !== expected)
     return "changed";

@@ -1,6 +1,7 @@
 /** What it takes to make another node's settings equal to this node's. */
 import { isEdited, type Side, type Standing, standingOf } from "./base.ts";
 import { type Collected, covers } from "./collect.ts";
+import { copyName } from "./compare.ts";
 import { ancestryOf, folderOf, sourceOf } from "./paths.ts";
 import type { Access, Listed, Listing } from "./protocol.ts";
 
@@ -22,8 +23,8 @@ export interface Spared {
   reason: "acknowledged" | "personal" | "newer";
 }
 
-/** The paths of the files that differ on purpose. */
-export type Acknowledged = readonly string[];
+/** The files that differ on purpose, by path: the copies that were acknowledged, or null for any. */
+export type Acknowledged = ReadonlyMap<string, readonly string[] | null>;
 
 export function changesFor(
   { scope, places }: Pick<Collected, "scope" | "places">,
@@ -47,7 +48,10 @@ export function changesFor(
     const plain = { path, action, isLater: false, isEdited: !sender || isEdited(sender, path) };
     const judged = standing ? { ...plain, standing, isLater } : plain;
     const source = (ours ?? other)!.isGenerated ? sourceOf(path)! : undefined;
-    if (acknowledged.includes(path)) spared.set(path, { path, reason: "acknowledged" });
+    const copies = acknowledged.get(path);
+    // The node's copy is wanted as it is, whatever has become of ours.
+    if (copies === null || copies?.includes(copyName(other)))
+      spared.set(path, { path, reason: "acknowledged" });
     else if (source !== undefined) {
       const follows = planned.has(source) || (ours !== undefined && !isLater);
       if (follows && !spared.has(source))

@@ -4,6 +4,7 @@ import { exactDigest, type Summary, shortDigest } from "./content.ts";
 import {
   ancestryOf,
   generatedFrom,
+  isCopyOf,
   isLeftover,
   isMachinesOwn,
   isPlainPath,
@@ -46,6 +47,8 @@ export interface Collected {
   isTooMany: boolean;
   /** When a file was last added to one of its folders, or removed from one. */
   foldersChangedMs: number;
+  /** The paths that the settings name, and where those lead. */
+  named: Set<string>;
   places: Places;
 }
 
@@ -78,6 +81,7 @@ class Search {
       leftOut: [],
       isTooMany: false,
       foldersChangedMs: 0,
+      named: new Set(),
       places,
     };
     const roots = [...listed, ...own].flatMap((path) => {
@@ -91,6 +95,7 @@ class Search {
     for (const path of this.#named) {
       const real = this.#visited.has(path) ? null : places.admitNamed(path);
       if (real !== null) this.#begin(path, real);
+      this.found.named.add(path).add(places.resolve(path) ?? path);
     }
     const { files: all } = this.found;
     for (const [path, file] of all) if (all.has(sourceOf(path) ?? "")) file.isGenerated = true;
@@ -138,9 +143,12 @@ class Search {
     }
     this.#entered.add(real);
     found.foldersChangedMs = Math.max(found.foldersChangedMs, changedMs);
+    const beside = new Set(names);
     for (const name of names.sort()) {
       const [inner, place] = [`${path}/${name}`, `${real}/${name}`];
-      if (isLeftover(name) || !isPlainPath(inner) || this.#visited.has(inner)) continue;
+      if (!isPlainPath(inner) || this.#visited.has(inner) || isLeftover(name)) continue;
+      // A link enables a site, whatever its name is.
+      if (isCopyOf(name, beside) && this.#files.stat(place)?.link === undefined) continue;
       if (!this.#count(inner)) return;
       if (isMachinesOwn(place) || found.places.isShared(place)) found.scope[inner] = false;
       else this.#visit(inner, place);
@@ -162,6 +170,8 @@ class Search {
     const digests = { exact: exactDigest(`link ${entry.link}`), digest: shortDigest(entry.link) };
     const { kind: _, ...rest } = entry;
     this.found.files.set(path, { ...rest, ...digests, isOnlyLink: true });
+    const isSkipped = target !== null && isCopyOf(target.slice(target.lastIndexOf("/") + 1));
+    if (isSkipped) this.#named.add(target);
     for (const name of target === null ? [] : namedBy(this.#files, target)) this.#named.add(name);
   }
 

@@ -1,8 +1,11 @@
 /** What a node tells `muster check` of a service's settings, and which files then differ. */
 import { z } from "zod";
 import { descendsFrom, hasContent } from "./base.ts";
+import { ownCertificates } from "./certificates.ts";
 import { type Collected, covers } from "./collect.ts";
 import type { Base } from "./protocol.ts";
+
+export const COPY = "copy:";
 
 /** It has no content, and no digest that is long enough to confirm a guess of it. */
 export const ReportedSettings = z.object({
@@ -25,11 +28,17 @@ export const ReportedSettings = z.object({
     .optional(),
   /** Neither a start nor a test has shown that these files work on this node. */
   isUntried: z.boolean().optional(),
+  /** Its own. */
+  certificates: z
+    .array(z.object({ path: z.string(), fromMs: z.number(), toMs: z.number() }))
+    .optional(),
+  /** It is an SSH server that shows its clients the machine's own key, and this is a digest of that. */
+  hostKey: z.string().optional(),
 });
 export type ReportedSettings = z.infer<typeof ReportedSettings>;
 
 export function reportedOf(collected: Collected, base: Base | null): ReportedSettings {
-  const { files, places: _, ...rest } = collected;
+  const { files, places: _places, named: _named, ...rest } = collected;
   const compared = [...(rest.isTooMany ? [] : files)].filter(([, file]) => !file.isGenerated);
   const marks = Object.entries(base ?? {}).filter(([path]) => covers(rest.scope, path));
   const edited = [...new Set([...files.keys(), ...marks.map(([path]) => path)])].filter(
@@ -38,6 +47,7 @@ export function reportedOf(collected: Collected, base: Base | null): ReportedSet
   const lineages = Object.fromEntries(marks.map(([path, { lineage }]) => [path, lineage]));
   return {
     ...rest,
+    certificates: ownCertificates(collected),
     ...(base && !rest.isTooMany && { base: { edited, lineages } }),
     ...(rest.isTooMany && { scope: {} }),
     files: Object.fromEntries(
@@ -47,6 +57,13 @@ export function reportedOf(collected: Collected, base: Base | null): ReportedSet
       ]),
     ),
   };
+}
+
+/** Stands for one content of a file, or for its absence, in an acknowledgement. */
+export function copyName(
+  file: { digest: string; neutral?: string | undefined } | undefined,
+): string {
+  return COPY + (file?.neutral ?? file?.digest ?? "none");
 }
 
 export interface Difference {
@@ -60,6 +77,8 @@ export interface Difference {
   isConflict: boolean;
   /** The copies differ only in their nodes' own names and addresses. */
   isPersonal: boolean;
+  /** What an acknowledgement is limited to. */
+  copies: string[];
   /** When it last changed on any node. */
   changedMs: number;
 }
@@ -94,6 +113,10 @@ export function differencesOf(reports: ReadonlyMap<string, ReportedSettings>): D
       newest: names(latest.flat()),
       isConflict: latest.length > 1,
       isPersonal: alike.size === 1,
+      copies:
+        alike.size === 1
+          ? [`${COPY}personal`]
+          : [...new Set(copies.map(({ file }) => copyName(file)))],
       changedMs: Math.max(
         ...copies.map((each) => each.file?.changedMs ?? each.report.foldersChangedMs),
       ),

@@ -1,9 +1,11 @@
 /** What is kept of a file's content, so that an unchanged file need not be read again. */
 import { createHash } from "node:crypto";
+import { AGENTS_HBA_LINE } from "../../foundations/cib/mod.ts";
+import { type Pem, pemOf } from "./certificates.ts";
 import { pathsNamedIn } from "./paths.ts";
 
 export interface Summary {
-  /** Of every byte. */
+  /** Of every byte that a person has written. */
   exact: string;
   /** Short, and without comment lines and empty lines, because templates put the node's name or the date there. */
   digest: string;
@@ -11,10 +13,25 @@ export interface Summary {
   neutral?: string;
   /** The further settings that it names. */
   names: string[];
+  pem?: Pem;
 }
 
-export function exactDigest(content: Uint8Array | string): string {
-  return createHash("sha256").update(content).digest("hex");
+export function exactDigest(content: Buffer | string): string {
+  const own = typeof content === "string" ? content : withoutAgentsLine(content);
+  return createHash("sha256").update(own).digest("hex");
+}
+
+/** The PostgreSQL agent writes it on whichever node is the primary, so it is no edit and no difference. */
+function withoutAgentsLine(bytes: Buffer): Buffer {
+  const at = bytes.indexOf(AGENTS_HBA_LINE);
+  if (at < 0 || (at > 0 && bytes[at - 1] !== 0x0a)) return bytes;
+  return Buffer.concat([bytes.subarray(0, at), bytes.subarray(at + AGENTS_HBA_LINE.length)]);
+}
+
+/** A primary that reloads without that line would refuse its standbys. */
+export function keepingAgentsLine(before: Buffer, after: Buffer): Buffer {
+  const has = (bytes: Buffer): boolean => withoutAgentsLine(bytes) !== bytes;
+  return has(before) && !has(after) ? Buffer.concat([Buffer.from(AGENTS_HBA_LINE), after]) : after;
 }
 
 export function shortDigest(content: string): string {
@@ -29,7 +46,7 @@ export function identityPattern(words: readonly string[]): RegExp {
 
 /** Without the lines that say nothing to the program. */
 export function settingLines(bytes: Buffer): string {
-  const lines = bytes.toString("latin1").split("\n");
+  const lines = withoutAgentsLine(bytes).toString("latin1").split("\n");
   return lines.filter((line) => !/^\s*(#|$)/.test(line)).join("\n");
 }
 
@@ -41,11 +58,13 @@ export function namesIn(bytes: Buffer): string[] {
 
 export function summaryOf(bytes: Buffer, identity: RegExp): Summary {
   const lines = settingLines(bytes);
+  const pem = pemOf(bytes);
   const neutral = lines.replace(identity, "\0");
   return {
     exact: exactDigest(bytes),
     digest: shortDigest(lines),
     ...(neutral !== lines && { neutral: shortDigest(neutral) }),
     names: namesIn(bytes),
+    ...((pem.certificate ?? pem.privateKey) && { pem }),
   };
 }

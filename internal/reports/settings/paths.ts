@@ -25,18 +25,25 @@ const COMMON_FOLDER =
 const NOT_EDITED =
   /^\/(s?bin|lib\w*|tmp|usr(?!\/local\/etc\/)|var\/(backups|cache|lock|log|run|spool|tmp))(\/|$)/;
 
-/** What editors, administrators, package managers and the programs themselves leave beside the settings. */
+/** What editors, package managers and the programs themselves leave beside the settings. */
 const LEFTOVER = [
   /~$|^\.?#|^\..*\.sw[a-p]$|^\.(git|hg|svn|DS_Store)$|^__pycache__$/,
-  /[._-](bak|backup|old|orig)([._-]?\d[\d_T:.-]*)?$|[._-]20\d\d-?\d\d-?\d\d[\d_T:.-]*$/i,
   /\.(rej|save|tmp|dpkg-\w+|ucf-\w+|rpm\w+|jbk|jnl|signed|pyc|lock|log|pid|muster-new)$/,
 ];
+
+/** What an administrator adds to the name of a copy. */
+const COPY = /[._-](bak|backup|old|orig)([._-]?\d[\d_T:.-]*)?$|[._-]20\d\d-?\d\d-?\d\d[\d_T:.-]*$/i;
 
 const SETTINGS_TYPE = /\.(conf|cfg|cnf|cf|ini|toml|ya?ml|properties|env|key|p12|pfx|jks|d)$/;
 const CERTIFICATE_TYPE = /\.(pem|crt|cer)$/;
 
 export function isMachinesOwn(path: string): boolean {
   return MACHINES_OWN.some((pattern) => pattern.test(path));
+}
+
+/** A package's folder for the applications that an administrator installs. They are compared, and are no data. */
+export function isDeployed(path: string): boolean {
+  return /^\/var\/lib\/tomcat\d*\/webapps$/.test(path);
 }
 
 export function isCommonFolder(path: string): boolean {
@@ -49,6 +56,17 @@ export function isNeverEdited(path: string): boolean {
 
 export function isLeftover(name: string): boolean {
   return LEFTOVER.some((pattern) => pattern.test(name));
+}
+
+/**
+ * A site can be called `nas-backup`, so such a name is a copy only `beside` its original, or if the rest of it is that
+ * of a settings file, as in `site.conf.old`. Without `beside`, this tells whether it could be one.
+ */
+export function isCopyOf(name: string, beside?: ReadonlySet<string>): boolean {
+  const original = name.replace(COPY, "");
+  if (original === name) return false;
+  const hasType = SETTINGS_TYPE.test(original) || CERTIFICATE_TYPE.test(original);
+  return hasType || (beside?.has(original) ?? true) || isCopyOf(original, beside);
 }
 
 /** The file from which one such as `aliases.db` is made, if a file of that name exists. */
@@ -136,9 +154,12 @@ export function packagedPathsOf(names: readonly string[], paths: readonly string
   const own = [...Map.groupBy(below, ([top]) => top!)].flatMap(([top, entries]) => {
     const inner = entries.flatMap(([, name, ...rest]) => (name && rest.length === 0 ? name : []));
     if (/^(default|sysconfig|pam\.d)$/.test(top)) return inner.map((name) => `${top}/${name}`);
+    // Red Hat's MariaDB has its files in my.cnf.d, and another package has the my.cnf that includes them.
+    const type = /(\.(conf|cfg|cnf))\.d$/.exec(top)?.[1];
+    if (type && inner.some((name) => name.endsWith(type))) return [top, top.slice(0, -2)];
     const isFile = entries.every(({ length }) => length === 1) && !top.endsWith(".d");
     const hasMainFile = !top.endsWith(".d") && inner.some((name) => /\.(conf|cfg|cnf)$/.test(name));
     return isFile || hasMainFile || isRelated(top) ? top : [];
   });
-  return own.map((name) => `/etc/${name}`);
+  return [...new Set(own)].map((name) => `/etc/${name}`);
 }

@@ -43,7 +43,7 @@ export class Places {
   /** Free of links. */
   readonly #own = new Set<string>();
 
-  /** `shared`: the folders whose content is not this node's own. They are never touched, since their server may be lost. */
+  /** `shared`: the folders whose content is not this node's own. They are never touched, since their server may be lost. Files that are no part of the service are passed over in the same way. */
   constructor(files: Files, shared: readonly string[]) {
     this.files = files;
     this.#shared = shared;

@@ -4,6 +4,7 @@
  */
 import { md5 } from "../../foundations/base/mod.ts";
 import { Element } from "../../foundations/xml/mod.ts";
+import { COPY } from "../settings/mod.ts";
 import type { Facts, Finding } from "./model.ts";
 
 const REASONS = "muster-acknowledged";
@@ -40,8 +41,9 @@ function scopeOf({ causes = [], includes = [], nodes, resources }: Finding): str
 export function acknowledgementOf(found: Finding, accepted: Accepted): string | null {
   const { acknowledged = [], acknowledgedFor = {} } = accepted;
   const scope = acknowledged.includes(found.id) ? acknowledgedFor[found.id] : undefined;
-  // Which copies of a file are the odd ones depends on which nodes answer.
-  const judged = found.kind === "service-file-differs" ? { ...found, nodes: [] } : found;
+  // Which copies of a file are the odd ones depends on which nodes answer. Release 0.7.0 has noted no copies.
+  const causes = scope?.some((each) => each.startsWith(COPY)) ? (found.causes ?? []) : [];
+  const judged = found.kind === "service-file-differs" ? { ...found, nodes: [], causes } : found;
   if (scope !== undefined && scopeOf(judged).every((each) => scope.includes(each))) return found.id;
   const nameOf = (id: string): string | undefined =>
     [id, id.split(":")[0]!].find(

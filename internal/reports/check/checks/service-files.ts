@@ -3,8 +3,15 @@ import { Limits, shell } from "../../../foundations/base/mod.ts";
 import { rollingValue, servicesOf } from "../../../foundations/cib/mod.ts";
 import { type Message, nameList, say } from "../../../foundations/messages/mod.ts";
 import { primitivesNamed } from "../../forecast/mod.ts";
-import { type Difference, differencesOf, type ReportedSettings } from "../../settings/mod.ts";
-import { type Facts, findingId } from "../../status/mod.ts";
+import {
+  type Acknowledged,
+  COPY,
+  type Difference,
+  differencesOf,
+  expiresSoon,
+  type ReportedSettings,
+} from "../../settings/mod.ts";
+import { acknowledgedIn, type Facts, findingId } from "../../status/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
 import type { Check, Found } from "../types.ts";
 
@@ -21,7 +28,8 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
     trait: "incidental",
     *find(cluster) {
       if (cluster.reports.length < 2) return;
-      const { acknowledged = [], rolling } = cluster.state;
+      const { rolling } = cluster.state;
+      const accepted = acknowledgedIn(cluster.working.cib);
       // Until every node has had its turn, an upgrade leaves differences that need no attention.
       const untilMs =
         (rolling && Date.parse(rollingValue(cluster.working.cib, "started"))) || Infinity;
@@ -31,11 +39,15 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
             .filter(({ changedMs }) => changedMs < untilMs)
             .map((difference) => ({ ...difference, id })),
         );
-        const isAccepted = ({ id, path }: (typeof all)[number]): boolean =>
-          acknowledged.includes(findingId(DIFFERS, `${id}:${path}`));
+        const copiesOf = ({ id, path }: (typeof all)[number]) =>
+          acknowledgedFiles(accepted, [id]).get(path);
+        const isAccepted = (each: (typeof all)[number]): boolean => {
+          const copies = copiesOf(each);
+          return copies === null || each.copies.every((copy) => copies?.includes(copy));
+        };
         // Two units can name the same certificate.
         const files = [...Map.groupBy(all, ({ path }) => path).values()].map(
-          (same) => same.find(isAccepted) ?? same[0]!,
+          (same) => same.find((each) => copiesOf(each) !== undefined) ?? same[0]!,
         );
         const open = files
           .filter((each) => !isAccepted(each))
@@ -44,6 +56,7 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
         for (const each of [...open.slice(0, MOST_FILES), ...files.filter(isAccepted)])
           yield {
             ...findingOf(name, each.id, each, runningNodes(cluster, each.id)),
+            ...(copiesOf(each) && !isAccepted(each) && changedSince(each.id, each.path)),
             ...(each === open[MOST_FILES - 1] &&
               more > 0 && { detail: say(`${DIFFERS}.more`, { more }) }),
           };
@@ -98,6 +111,20 @@ export const SERVICE_FILE_CHECKS: readonly Check<Cluster>[] = [
       }
     },
   },
+  {
+    id: "host-key-differs",
+    title: "an SSH or SFTP server that shows its clients another host key on each node",
+    basis: "observed",
+    severity: "warning",
+    trait: "incidental",
+    *find(cluster) {
+      for (const { id } of cluster.primitives) {
+        const keys = [...reportsOn(cluster, id).values()].flatMap(({ hostKey }) => hostKey ?? []);
+        if (new Set(keys).size > 1)
+          yield { subject: id, resources: [id], text: say("host-key-differs.text", { id }) };
+      }
+    },
+  },
 ];
 
 /** They say nothing that `muster apply` should repeat for each new service. */
@@ -128,6 +155,36 @@ export const SETTINGS_STATE_CHECKS: readonly Check<Cluster>[] = [
       }
     },
   },
+  {
+    id: "certificate-expires",
+    title: "a service's own certificate in the last fifth of its life, with less than 14 days left",
+    basis: "observed",
+    severity: "warning",
+    trait: "incidental",
+    *find(cluster) {
+      const nowMs = cluster.working.nowSeconds * 1000;
+      const all = cluster.primitives.flatMap(({ id }) =>
+        [...reportsOn(cluster, id)].flatMap(([node, { certificates = [] }]) =>
+          certificates.map((each) => ({ ...each, id, node })),
+        ),
+      );
+      const due = all.filter((each) => expiresSoon(each, nowMs)).sort((a, b) => a.toMs - b.toMs);
+      // Two units can name the same certificate.
+      for (const [file, same] of [...Map.groupBy(due, ({ path }) => path)].slice(0, MOST_FILES)) {
+        const [{ id, toMs }, nodes] = [same[0]!, [...new Set(same.map(({ node }) => node))]];
+        const date = `${new Date(toMs).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+        const code = toMs < nowMs ? "certificate-expires.over" : "certificate-expires.text";
+        yield {
+          subject: `${id}:${file}`,
+          nodes,
+          resources: [id],
+          // An acknowledgement is not for the next certificate.
+          causes: [date.slice(0, 10)],
+          text: say(code, { id, file, date, nodes: nameList(nodes) }),
+        };
+      }
+    },
+  },
 ];
 
 function reportsOn({ reports }: Cluster, resource: string): Map<string, ReportedSettings> {
@@ -142,10 +199,24 @@ function runningNodes({ working }: Cluster, id: string): string[] {
   return primitivesNamed(working, id).flatMap(({ activeOn }) => namesOf(activeOn));
 }
 
+function acknowledging(id: string, file: string): string {
+  return shell`muster check --acknowledge ${findingId(DIFFERS, `${id}:${file}`)} --reason TEXT`;
+}
+
+/** A sync leaves the copies that were acknowledged, so it is no remedy. */
+function changedSince(id: string, file: string): Pick<Found, "next" | "fix"> {
+  return { next: say(`${DIFFERS}.changed-next`), fix: acknowledging(id, file) };
+}
+
 function findingOf(name: string, id: string, difference: Difference, running: string[]): Found {
-  const { path: file, groups, isPersonal } = difference;
-  const about = { subject: `${id}:${file}`, nodes: groups.slice(1).flat(), resources: [id] };
-  const acknowledge = shell`muster check --acknowledge ${findingId(DIFFERS, about.subject)} --reason TEXT`;
+  const { path: file, groups, isPersonal, copies: causes } = difference;
+  const about = {
+    subject: `${id}:${file}`,
+    nodes: groups.slice(1).flat(),
+    resources: [id],
+    causes,
+  };
+  const acknowledge = acknowledging(id, file);
   if (isPersonal)
     return {
       ...about,
@@ -183,11 +254,15 @@ function textOf(
 
 /** The files of these resources that differ on purpose, by the administrator's word. */
 export function acknowledgedFiles(
-  { acknowledged = [] }: Pick<Facts, "acknowledged">,
+  { acknowledged = [], acknowledgedFor = {} }: Pick<Facts, "acknowledged" | "acknowledgedFor">,
   resources: readonly string[],
-): string[] {
+): Acknowledged {
   const prefixes = resources.map((id) => findingId(DIFFERS, `${id}:`));
-  return acknowledged.flatMap((each) =>
-    prefixes.flatMap((prefix) => (each.startsWith(prefix) ? each.slice(prefix.length) : [])),
-  );
+  const files = acknowledged.flatMap((id) => {
+    const copies = (acknowledgedFor[id] ?? []).filter((each) => each.startsWith(COPY));
+    return prefixes
+      .filter((prefix) => id.startsWith(prefix))
+      .map((prefix) => [id.slice(prefix.length), copies.length > 0 ? copies : null] as const);
+  });
+  return new Map(files);
 }

@@ -351,6 +351,14 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["settings-not-synced", { silent: "unreachable", reports: { missedBySync: { web: ["node2"] } } }],
   ["settings-untried", { report: settings({ a: "1" }, { isUntried: true }) }, "muster drill web"],
+  [
+    "host-key-differs",
+    { reports: settings({}, { hostKey: "1" }), report: settings({}, { hostKey: "2" }) },
+  ],
+  [
+    "certificate-expires",
+    { report: settings({}, { certificates: [{ path: "/a.pem", fromMs: 0, toMs: 1 }] }) },
+  ],
   ["settings-not-compared", { report: settings({}, { leftOut: ["/etc/web/large"] }) }],
   ["set-up-at-boot", { report: { rivals: [{ resource: "web", file: "/etc/fstab" }] } }],
   [

@@ -24,6 +24,9 @@ test("the settings are the unit's files, its folder, what these name, and what i
     "/etc/shop/sites-available/off": "cert /etc/ssl/off.pem",
     "/etc/shop/sites-available/on": "cert /etc/ssl/on.pem",
     "/etc/shop/sites-enabled/on": "-> ../sites-available/on",
+    "/etc/shop/nas-backup": "",
+    "/etc/shop/sites-available/on-old": "",
+    "/etc/shop/sites-enabled/on-old": "-> ../sites-available/on-old",
     "/etc/shop/module": "-> /usr/share/shop/module",
     "/etc/shop/shared": "-> /srv/data/shared.conf",
     "/etc/shop/linked": "-> /srv/git/site",
@@ -42,7 +45,7 @@ test("the settings are the unit's files, its folder, what these name, and what i
     "shop.conf.bak",
     "a.dpkg-dist",
     ".a.swp",
-    "a.2027-01-31",
+    "linked.2027-01-31",
     ".git/x",
     "rndc.key",
   ]
@@ -173,4 +176,24 @@ test("one acknowledgement outlasts a change of the odd node, and acknowledged fi
   }));
   const open = judge({ ...madeUpFacts(), ...acknowledgedIn(cib) }, later).findings;
   expect(open.map(({ subject }) => subject)).toEqual(["web:/etc/web/f10", "web:/etc/web/f11"]);
+});
+
+test("an acknowledgement covers that difference, and one of 0.7.0 covers the file", () => {
+  const differing = (odd: string) => ({
+    reports: settings({ a: "1" }),
+    report: settings({ a: odd }),
+  });
+  const [first] = inspected(differing("2")).findings;
+  const openAfter = (odd: string, given: NonNullable<typeof first>) => {
+    const accept = (cib: ReturnType<typeof inputOf>["cib"]) =>
+      setAcknowledgement(cib, given.id, "on purpose", [given]);
+    const facts = { ...madeUpFacts(), ...acknowledgedIn(inputOf({ cib: accept }).cib) };
+    const { findings } = inspected({ ...differing(odd), cib: accept });
+    return judge(facts, findings).findings.map(({ fix }) => fix.split(" ", 3).join(" "));
+  };
+  expect([openAfter("2", first!), openAfter("3", first!)]).toEqual([
+    [],
+    ["muster check --acknowledge"],
+  ]);
+  expect(openAfter("3", { ...first!, causes: [] })).toEqual([]);
 });

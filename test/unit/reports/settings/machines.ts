@@ -113,7 +113,7 @@ export class Machine {
     };
   }
 
-  async changesOn(other: Machine, acknowledged: Acknowledged = []) {
+  async changesOn(other: Machine, acknowledged: Acknowledged = new Map()) {
     const sender = await this.asSender();
     const found = await this.as(() => changesOn(sender, acknowledged, (step) => other.ask(step)));
     if (!found.ok) throw new Error(found.error);

@@ -39,6 +39,7 @@ test.each([
     "bind default/named",
   ],
   ["mariadb", "mysql mysql/mariadb.cnf logrotate.d/mariadb cron.daily/mariadb", "mysql"],
+  ["mariadb", "my.cnf.d/mariadb-server.cnf insserv.conf.d/mariadb", "my.cnf.d my.cnf"],
   ["openldap", "ldap ldap/schema ldap/schema/core.ldif default/slapd", "ldap default/slapd"],
   ["dnsmasq", "dnsmasq.conf dnsmasq.d sudoers.d", "dnsmasq.conf dnsmasq.d"],
 ])("of the paths of %s in /etc, only its own count", (name, brought, own) => {

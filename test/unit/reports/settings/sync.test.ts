@@ -6,7 +6,7 @@ import {
   setAttributes,
   withDescriptor,
 } from "../../../../internal/host/files/mod.ts";
-import { receive } from "../../../../internal/operations/sync/mod.ts";
+import { receive, signed } from "../../../../internal/operations/sync/mod.ts";
 import type { Change } from "../../../../internal/reports/settings/mod.ts";
 import { musterBinary } from "../../../harness/sandbox-fixture.ts";
 import { scratch } from "../../../harness/scratch.ts";
@@ -41,7 +41,10 @@ function edited(edit: Tree = EDIT, before: Tree = BEFORE): [Machine, Machine] {
 }
 
 async function told(one: Machine, two: Machine, acknowledged: string[] = []): Promise<string[]> {
-  const { changes, spared } = await one.changesOn(two, acknowledged);
+  const { changes, spared } = await one.changesOn(
+    two,
+    new Map(acknowledged.map((path) => [path, null])),
+  );
   return [
     ...changes.map(({ action, path, isLater, isPersonal, refusal }) =>
       [action, path, isLater && "later", isPersonal && "personal", refusal]
@@ -260,6 +263,21 @@ test("a node writes nothing outside the service's paths, whatever it is sent", a
     expect([changes, await send(...changes)]).toEqual([changes, false]);
   const rest = Object.entries(two.tree()).filter(([path]) => !path.startsWith("/etc/shop/"));
   expect(Object.fromEntries(rest)).toEqual(outside);
+});
+
+test("a remote node goes by its own key, a cluster node only by the ring's, and none takes an empty proof", async () => {
+  const [one, two] = edited({ "/etc/pacemaker/authkey": "remote" });
+  const step = { node: "node2", service: "shop", step: "list" } as const;
+  const isTaken = async (proof?: string) => {
+    const request = await one.as(() => signed(step, true));
+    return (await two.as(() => receive({ ...request, proof: proof ?? request.proof }))).ok;
+  };
+  two.edit({ "/etc/pacemaker/authkey": "remote", "/etc/corosync/authkey": "another ring" });
+  expect(await isTaken()).toBe(false);
+  two.edit({ "/etc/corosync/authkey": null });
+  expect([await isTaken(), await isTaken("")]).toEqual([true, false]);
+  two.edit({ "/etc/pacemaker/authkey": null });
+  expect([await isTaken(), await isTaken("")]).toEqual([false, false]);
 });
 
 test("a request without the proof of root is refused", async () => {
