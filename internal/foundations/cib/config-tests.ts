@@ -100,13 +100,13 @@ export const CONFIG_TESTS = {
     fileOptions: [],
     files: ["/etc/postgresql", "/var/lib/pgsql"],
     argv: (_file, _unit, { system_user, pghost, pgport }) => [
-      ...[
-        "sh",
-        "-c",
-        `said=$(runuser -u "$0" -- "$@") || exit ${CANNOT_TEST}; echo "$said"; [ -z "$said" ]`,
-      ],
-      ...[system_user || "postgres", "psql", "-XAtw", "-h", pghost || "/var/run/postgresql"],
-      ...["-p", pgport || "5432", "-d", "postgres", "-c", HBA_MISTAKES],
+      "sh",
+      "-c",
+      `said=$(runuser -u "$0" -- psql -XAtw -h "$1" -p "$2" -d postgres -c "$3") || exit ${CANNOT_TEST}; echo "$said"; [ -z "$said" ]`,
+      system_user || "postgres",
+      pghost || "/var/run/postgresql",
+      pgport || "5432",
+      HBA_MISTAKES,
     ],
   },
 } satisfies Record<string, ConfigTest>;

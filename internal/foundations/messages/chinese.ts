@@ -6,12 +6,14 @@ import { CHINESE_FORECASTS } from "./chinese-forecasts.ts";
 import { CHINESE_HEALTH } from "./chinese-health.ts";
 import { CHINESE_REACH } from "./chinese-reach.ts";
 import { CHINESE_REPLICATION } from "./chinese-replication.ts";
+import { CHINESE_SETTINGS } from "./chinese-settings.ts";
 import { CHINESE_WORK } from "./chinese-work.ts";
 import type { ENGLISH } from "./english.ts";
 
 /** The same messages in simplified Chinese. `[name]` is a value that is looked up in {@link CHINESE_TERMS}. */
 export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_FINDINGS,
+  ...CHINESE_SETTINGS,
   ...CHINESE_EDITS,
   ...CHINESE_HEALTH,
   ...CHINESE_REACH,

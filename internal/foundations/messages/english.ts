@@ -6,11 +6,13 @@ import { ENGLISH_FORECASTS } from "./english-forecasts.ts";
 import { ENGLISH_HEALTH } from "./english-health.ts";
 import { ENGLISH_REACH } from "./english-reach.ts";
 import { ENGLISH_REPLICATION } from "./english-replication.ts";
+import { ENGLISH_SETTINGS } from "./english-settings.ts";
 import { ENGLISH_WORK } from "./english-work.ts";
 
 /** The English of each message, by its code. `{name}` stands for a value. Codes are part of the API, and never change. */
 export const ENGLISH = {
   ...ENGLISH_FINDINGS,
+  ...ENGLISH_SETTINGS,
   ...ENGLISH_EDITS,
   ...ENGLISH_HEALTH,
   ...ENGLISH_REACH,

@@ -4,11 +4,14 @@
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { disk } from "../../host/files/mod.ts";
-import { Paths, readDefaults, underRoot } from "../../host/os/mod.ts";
+import { Paths, readDefaults, rootPrefix, underRoot } from "../../host/os/mod.ts";
 import type { SignedRequest, SyncRequest } from "../../reports/settings/mod.ts";
 
 /** Those that this node has, the ring's first. */
 function ownKeys(): { path: string; key: Uint8Array }[] {
+  // The nodes of a sandbox have neither keys nor pcsd, and all belong to whoever has started it.
+  const sandbox = rootPrefix() === "" ? undefined : process.env["MUSTER_SANDBOX"];
+  if (sandbox) return [{ path: "sandbox", key: Buffer.from(sandbox) }];
   const ofEngines = readDefaults()["PCMK_authkey_location"] || Paths.pacemakerAuthkey;
   return [Paths.corosyncAuthkey, ofEngines].flatMap((path) => {
     const key = disk.read(underRoot(path));
