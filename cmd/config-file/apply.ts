@@ -242,6 +242,7 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
   const refusal = hasChanges ? whyNot(plan, request) : null;
   if (refusal !== null) return report(plan, { applied: false, failure: refusal }, request);
   const options = { ...request, ...consents(plan, request) };
+  if (hasChanges && !request.yes && plan.refusal === null) await offerSyncs(env, planned);
   const code = await withClock(async (clock) =>
     report(plan, await applyPlan(env, planned, options, clock), request),
   );
@@ -250,6 +251,15 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
     await noteContent(env, planned.prepared.draft.listed);
   if (code !== Exit.ok && request.waitS !== null && !request.json) errOut(await lastLinesOf(null));
   return code;
+}
+
+/** Only where somebody has just answered a question. A script learns of different settings from `--wait`. */
+async function offerSyncs(env: PcsEnvironment, { prepared }: Planned): Promise<void> {
+  const { look, mayCheck } = await import("../../internal/command-support/cluster/mod.ts");
+  const now = env.cib.live && env.cib.standIn !== true && mayCheck() ? await look() : null;
+  if (now === null) return;
+  const { offerFirstSyncs } = await import("../../internal/operations/sync/mod.ts");
+  await offerFirstSyncs(prepared.stored, prepared.draft.cib, now.facts.seenFrom);
 }
 
 /** A file leaves it to the administrator whether a resource is disabled, so applying it starts none of these. */

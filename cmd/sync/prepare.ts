@@ -6,6 +6,8 @@ import { printable } from "../../internal/foundations/base/mod.ts";
 import type { Service } from "../../internal/foundations/cib/mod.ts";
 import { print } from "../../internal/operations/daily/mod.ts";
 import {
+  backLines,
+  changeLines,
   changesOn,
   type Decision,
   decide,
@@ -13,6 +15,7 @@ import {
   type NodeChanges,
   type OwnSettings,
   ownSettings,
+  placesLine,
   type SyncNodes,
   type Transfer,
   takeBack,
@@ -21,7 +24,6 @@ import {
 import { acknowledgedFiles, clusterOf, listed } from "../../internal/reports/check/mod.ts";
 import type { Listing } from "../../internal/reports/settings/mod.ts";
 import { serviceState } from "../../internal/reports/status/mod.ts";
-import { backLines, changeLines, placesLine } from "./text.ts";
 
 export interface Prepared extends Omit<Decision, "byNode"> {
   own: OwnSettings;

@@ -217,6 +217,17 @@ test("in a group, the part whose file has changed decides between a reload and a
   run("pcs resource delete db front");
 });
 
+test("at a terminal, a new service's settings are offered to the other nodes before it starts", () => {
+  edit("new", "first");
+  const resource = '{new: {agent: "ocf:test:plain", meta: {settings-files: /etc/new}}}';
+  const place = "{location: [{resource: new, node: node3, score: 50}]}";
+  writeFileSync(join(scratch, "new.yaml"), `resources: ${resource}\nconstraints: ${place}\n`);
+  const apply = `muster apply ${scratch}/new.yaml --wait`;
+  expect(run(`printf 'yes\\ny\\n' | script -qec '${apply}' /dev/null`)).toMatchObject({ code: 0 });
+  expect(loaded("new")).toEqual(["", "", "first"]);
+  run("pcs resource delete new");
+});
+
 test("a conflict is settled only at a terminal, by a question that names the file", () => {
   edit("web", "mine");
   edit("web", "yours", "node2");

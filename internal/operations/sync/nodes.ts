@@ -15,8 +15,11 @@ export class SyncNodes {
   readonly #service: string;
   readonly #self: string;
   readonly #remote: readonly string[];
+  readonly #draft: string | undefined;
 
-  constructor(service: string, self: string, remote: readonly string[]) {
+  /** `draft` is the configuration that is going to bring the service. */
+  constructor(service: string, self: string, remote: readonly string[], draft?: string) {
+    this.#draft = draft;
     this.#remote = remote;
     this.#service = service;
     this.#self = self;
@@ -37,7 +40,10 @@ export class SyncNodes {
 
   /** The error names the node. */
   readonly ask = async (node: string, step: SyncStep): Promise<Result<unknown>> => {
-    const request = signed({ node, service: this.#service, ...step }, this.#remote.includes(node));
+    const request = signed(
+      { node, service: this.#service, draft: this.#draft, ...step },
+      this.#remote.includes(node),
+    );
     const asked =
       node === this.#self ? null : await askNode(node, "syncSettings", request, STEP_MS);
     if (asked?.ok === false) {

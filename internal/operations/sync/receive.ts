@@ -1,8 +1,9 @@
-/** This node's end of `muster sync`. It goes by its own CIB, units and packages: the sender names only the service. */
+/** This node's end of `muster sync`. It goes by its own CIB, units and packages: the sender names only the service, once that exists. */
 import { existsSync, mkdirSync } from "node:fs";
 import { mayCheck, now } from "../../command-support/cluster/mod.ts";
 import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { type Service, serviceNamed } from "../../foundations/cib/mod.ts";
+import { parseXml } from "../../foundations/xml/mod.ts";
 import { FileLockedError, withFileLock } from "../../host/files/mod.ts";
 import { Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
 import { type Cluster, clusterOf } from "../../reports/check/mod.ts";
@@ -52,10 +53,15 @@ export async function receive(given: SignedRequest): Promise<Result<unknown>> {
   if (!request.success) return err("the request is not understood");
   const read = await anyCib();
   if (!read.ok) return read;
-  const service = serviceNamed(read.value.cib, request.data.service);
-  if (service === null) return err(`its configuration has no service ${request.data.service}`);
+  const { service: name, draft } = request.data;
+  // Whoever has the proof could write that configuration anyway.
+  const planned =
+    draft === undefined || serviceNamed(read.value.cib, name) ? null : parseXml(draft);
+  const cib = planned?.ok ? planned.value : read.value.cib;
+  const service = serviceNamed(cib, name);
+  if (service === null) return err(`its configuration has no service ${name}`);
   try {
-    const cluster = clusterOf({ cib: read.value.cib, conf: null, options: now() });
+    const cluster = clusterOf({ cib, conf: null, options: now() });
     return ok(await takeStep(request.data, cluster, service));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

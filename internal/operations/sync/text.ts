@@ -1,10 +1,11 @@
 /** What `muster sync` shows before it asks. */
 
-import { isWithin, shell } from "../../internal/foundations/base/mod.ts";
-import type { Service } from "../../internal/foundations/cib/mod.ts";
-import type { NodeChanges, OwnSettings } from "../../internal/operations/sync/mod.ts";
-import { listed } from "../../internal/reports/check/mod.ts";
-import type { WayBack } from "../../internal/reports/settings/mod.ts";
+import { isWithin, shell } from "../../foundations/base/mod.ts";
+import type { Service } from "../../foundations/cib/mod.ts";
+import { listed } from "../../reports/check/mod.ts";
+import type { WayBack } from "../../reports/settings/mod.ts";
+import type { OwnSettings } from "./own.ts";
+import type { NodeChanges } from "./plan.ts";
 
 type Change = NodeChanges["changes"][number];
 

@@ -169,9 +169,9 @@ export const SyncStep = z.union([
 ]);
 export type SyncStep = z.infer<typeof SyncStep>;
 
-/** `node` is the cluster's name for the node that is asked. */
+/** `node` is the cluster's name for the node that is asked. `draft` is the CIB, for a service that `muster apply` has yet to create. */
 export const SyncRequest = z.intersection(
-  z.object({ node: z.string(), service: z.string() }),
+  z.object({ node: z.string(), service: z.string(), draft: z.string().optional() }),
   SyncStep,
 );
 export type SyncRequest = z.infer<typeof SyncRequest>;
