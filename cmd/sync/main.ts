@@ -164,7 +164,7 @@ async function tellUntried(service: Service, asked: string[], nodes: SyncNodes):
   const now = await look();
   const running = now === null ? [] : serviceState(now.facts, service).nodes;
   const untried = new Map<string, string[]>();
-  for (const node of asked.filter((each) => !running.includes(each))) {
+  for (const node of asked.filter((each) => !running.includes(each)).sort()) {
     const answer = await nodes.ask(node, { step: "test" });
     const trial = answer.ok ? Trial.safeParse(answer.value).data : undefined;
     if (!answer.ok) errOut(`Warning: ${printable(answer.error)}\n`);

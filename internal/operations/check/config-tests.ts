@@ -42,7 +42,9 @@ export async function testConfigs(
     const lines = `${result.stderr}\n${result.stdout}`.split("\n").filter((line) => line.trim());
     // The first complaint names the line. The last only sums up.
     const named = lines.filter((line) => /ALERT|error|emerg|fail\w*:/i.test(line));
-    const stderr = named[0] ?? (result.stderr.trim() || result.stdout);
+    // nginx begins with the date.
+    const stderr =
+      named[0]?.replace(/^\d{4}\/\d\d\/\d\d /, "") ?? (result.stderr.trim() || result.stdout);
     const hasRun = result.outcome === "exited" && ![126, CANNOT_TEST].includes(result.code);
     return [
       {
