@@ -2,14 +2,16 @@
  * Three administrators edit, delete, rename and take back, while nodes are off, clocks are wrong, and syncs from any
  * node fail or are killed. The judge knows only who has seen whose work. MUSTER_SEEDS runs more seeds.
  */
-import { expect, test } from "bun:test";
+import { afterAll, expect, test } from "bun:test";
 import * as fs from "node:fs";
+import { tmpdir } from "node:os";
 import fc from "fast-check";
-import { scratch } from "../../../harness/scratch.ts";
 import { type Machine, trio } from "./machines.ts";
 import { sync, type Wishes } from "./syncs.ts";
 
-const at = scratch();
+// In memory, because waiting for a disk at each of some thousand flushes takes ten times as long.
+const FOLDER = fs.mkdtempSync(`${fs.existsSync("/dev/shm") ? "/dev/shm" : tmpdir()}/muster-test-`);
+afterAll(() => fs.rmSync(FOLDER, { recursive: true }));
 const PATHS = ["a", "b", "c", "d"].map((name) => `/etc/shop/${name}.conf`);
 const SEEDS = Number(process.env["MUSTER_SEEDS"] ?? 4);
 
@@ -62,7 +64,7 @@ async function run(seed: number, isOld: boolean) {
   const pick = <T>(all: readonly T[]): T => all[below(all.length)]!;
   const first = new Map(PATHS.map((path, n) => [path, { text: n < 2 ? "first" : null, by: "" }]));
   const tree = Object.fromEntries([...first].map(([path, { text }]) => [path, text]));
-  const desks = trio(at("."), { ...tree, "/etc/shop/main": "" }).map((m) => new Desk(m, first));
+  const desks = trio(FOLDER, { ...tree, "/etc/shop/main": "" }).map((m) => new Desk(m, first));
   const tally = { lost: [] as string[], unasked: 0, asked: 0, agrees: false };
 
   async function syncFrom(sender: Desk, wishes: Wishes): Promise<void> {
