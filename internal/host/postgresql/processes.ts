@@ -171,6 +171,9 @@ export function serverOf(db: Parameters): Server {
       signal(found.pid, SIGNALS[what]);
       if (what === "stop") for (const pid of serverProcesses(db)) signal(pid, "SIGCONT");
     },
+    endChildren(pids) {
+      for (const pid of serverProcesses(db)) if (pids.includes(pid)) signal(pid, "SIGTERM");
+    },
     kill() {
       const left = serverProcesses(db);
       for (const pid of left) signal(pid, "SIGKILL");

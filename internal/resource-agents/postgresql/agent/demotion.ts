@@ -26,13 +26,17 @@ export async function beforeDemotion(db: Instance): Promise<void> {
   const isReached = senders.some((each) => each.name === successor && !silent.includes(each));
   if (mayCutOff && successor !== "" && !isReached) await reachSuccessor(db, successor, silent);
   const furthest = Math.max(...senders.map(({ isOurs, flushed }) => (isOurs && flushed) || 0));
-  // A logical consumer may confirm only its own changes, and so never the end of the log; its slot keeps the rest. Other
-  // receivers can get the rest from a successor. Without one they are waited for, since one of them may be about to take over.
+  // A logical consumer gets the last changes only from this server, but may never confirm them: see `stopServer`.
+  notes.set(
+    "consumers",
+    senders.flatMap(({ isLogical, pid }) => (isLogical ? pid : [])),
+  );
+  // Other receivers can get the rest from a successor. Without one they are waited for, since one may be about to take over.
   const holdsUp = (sender: Sender): boolean =>
     furthest - (sender.flushed ?? furthest) > FAR_BEHIND_BYTES ||
     (sender.isOurs
       ? !notified.active.includes(sender.name) || silent.includes(sender)
-      : sender.isLogical || successor !== "");
+      : !sender.isLogical && successor !== "");
   await endSenders(
     db,
     senders.filter((sender) => sender.name !== successor && holdsUp(sender)),

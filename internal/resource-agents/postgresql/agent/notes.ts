@@ -85,6 +85,8 @@ const FORMATS = {
   replayed: NUMBER,
   /** The last monitor has had no answer. */
   hangs: FLAG,
+  /** The processes that serve logical consumers, before a demotion. */
+  consumers: optional<number[]>((text) => text.split(",").map(Number), String),
 
   elected: optional<Elected | null>(
     (text) => {

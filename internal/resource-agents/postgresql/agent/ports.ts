@@ -150,6 +150,8 @@ export interface Server {
   promote(limitMs: number): Promise<void>;
   /** `stop` also wakes the processes that a signal has stopped. `abort` ends it without a checkpoint. */
   signal(what: "reload" | "stop" | "abort"): void;
+  /** Asks those of these processes to end that are its children. During a shutdown, no query can do that. */
+  endChildren(pids: number[]): void;
   /** Kills all processes, also those that have outlived the main one. Returns whether there were any. */
   kill(): boolean;
 }

@@ -5,6 +5,8 @@ import { Failure, type Instance, until } from "./instance.ts";
 const REACTION_MS = 10_000;
 /** For one that has left a monitor without an answer. That is enough if a signal had merely stopped it. */
 const HUNG_MS = 3_000;
+/** A logical consumer gets so long to take the last changes of a server that shuts down. */
+const CONSUMER_MS = 3_000;
 const ABORT_MS = 1_000;
 const KILL_MS = 10_000;
 /** A node without quorum is reset about twelve seconds later, unless all its services have stopped. */
@@ -33,6 +35,9 @@ export async function stopServer(db: Instance, patienceMs: number): Promise<void
   const { server, notes } = db;
   if (isRunning(db)) {
     server.signal("stop");
+    const consumers = notes.get("consumers") ?? [];
+    if (consumers.length > 0 && !(await until(db, () => !isRunning(db), CONSUMER_MS)))
+      server.endChildren(consumers);
     // Where no commit waits for a standby, only an orderly stop hands the last ones on.
     const isHurried = notes.get("hangs") && db.synchronous !== "never";
     if (!(await endsInOrder(db, isHurried ? HUNG_MS : patienceMs))) server.signal("abort");
@@ -40,7 +45,7 @@ export async function stopServer(db: Instance, patienceMs: number): Promise<void
   }
   if (!(await until(db, () => !server.kill(), KILL_MS, 50)))
     throw new Failure("PostgreSQL's processes cannot be killed");
-  notes.forget("hangs");
+  notes.forget("hangs", "consumers");
 }
 
 export function isRejoining({ notes, machine }: Instance): boolean {

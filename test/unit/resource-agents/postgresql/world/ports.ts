@@ -195,6 +195,7 @@ function serverOf(node: Host): Ports["server"] {
       if (what === "stop") world.shutDown(node.server);
       node.server = null;
     },
+    endChildren() {},
     kill() {
       const wasRunning = node.server !== null;
       node.server = null;
