@@ -32,6 +32,7 @@ import {
   type SavedVersion,
   type Undoable,
   undoableChanges,
+  withSharedOnly,
 } from "../../internal/foundations/changes/mod.ts";
 import { DISCARDED_ATTRIBUTE, discardedIn } from "../../internal/foundations/cib/mod.ts";
 import type { Element } from "../../internal/foundations/xml/mod.ts";
@@ -172,11 +173,16 @@ async function bringBack(
   const common = (saved.ok ? saved.value : []).find(({ cib }) => numberOf(cib) === since)?.cib;
   if (common === undefined)
     out(
-      "Note: The version from which the two sides have parted is not known, so this also takes back the other side's changes.\n",
+      "Note: The version from which the two sides have parted is not known, so this only adds the resources and constraints that are missing.\n",
     );
   addToResult({ changes: [] });
   out(`Bringing back the changes of ${checkpoint}:\n`);
-  const code = await takeBackChange(lossOf(discarded, common ?? live), [], given, false);
+  const code = await takeBackChange(
+    lossOf(discarded, common ?? withSharedOnly(discarded, live)),
+    [],
+    given,
+    false,
+  );
   for (const { node } of code === 0 && !given["dry-run"] ? keepers : [])
     await callEngine("attributeUpdate", { name: DISCARDED_ATTRIBUTE, node, value: null });
   return code;

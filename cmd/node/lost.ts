@@ -178,7 +178,8 @@ async function carryOut(now: Snapshot, names: string[]): Promise<string | null> 
   const lacks = ({ facts }: Snapshot): string | null =>
     facts.quorate ? null : "this node still has no quorum; see 'pcs quorum status'";
   const quorate = await until({ ...CLOCK, look }, lacks, { withinMs: QUORUM_MS, isStrict: true });
-  if (!quorate.ok) return quorate.error;
+  if (!quorate.ok)
+    return `${quorate.error}. What this command has changed so far stays, and you can repeat it`;
   for (const node of names) {
     const confirmed = await callEngine("fenceConfirm", { node });
     if (!confirmed.ok) return `${node} could not be confirmed as off: ${confirmed.error.message}`;
@@ -186,8 +187,10 @@ async function carryOut(now: Snapshot, names: string[]): Promise<string | null> 
   return null;
 }
 
+/** A replicated service may be waiting for the order that this command has announced. */
 async function tellOutcome(): Promise<number> {
   const facts = (await look(SERVICES_MS))?.facts;
+  if (facts === undefined) say("The cluster no longer answers on this node; see 'muster status'.");
   for (const { name, state } of facts?.services.filter((each) => each.state !== "stopped") ?? [])
     say(
       state === "running"
@@ -195,8 +198,12 @@ async function tellOutcome(): Promise<number> {
         : `${name} does NOT serve yet; 'muster status' says what it needs.`,
     );
   say(
-    "Bring the machines back one at a time, with their network connected. Two that return without reaching this node can form a cluster of their own.",
+    "Bring the machines back one at a time, with their network connected, and while this node runs. Two that return without reaching this node can form a cluster of their own.",
   );
   say("For a machine that is installed anew, run 'muster node restore NODE --start' here.");
-  return 0;
+  const isDown = facts?.services.some(
+    ({ state, kind }) => state === "down" && kind !== "replicated",
+  );
+  // Any other service may depend on one that waits.
+  return facts === undefined || (isDown && replicatedServices(facts).length === 0) ? 1 : 0;
 }

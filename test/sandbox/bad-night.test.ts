@@ -90,3 +90,12 @@ test("a survivor with an old configuration serves, and nothing that the others h
     () => serves("newer") && serves("urgent") && !found("changes-discarded"),
   );
 });
+
+test("a restart and a move by pcs are no changes that could win", async () => {
+  const periods = () =>
+    JSON.parse(must("node1", "cat $MUSTER_ROOT/var/lib/pacemaker/cib/cib.lineage")).periods;
+  must("node1", "pcs resource restart web && pcs resource move web && sleep 2");
+  const [before, last] = periods().slice(-2);
+  must("node1", "pcs resource restart web && sleep 2");
+  expect(periods().slice(-2)).toEqual([before, { ...last, members: [] }]);
+});

@@ -3,6 +3,7 @@ import { expect, test } from "bun:test";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
+import type { Overview } from "../../internal/reports/status/mod.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
 
 const PORT = 23_861;
@@ -29,14 +30,13 @@ test(
   () =>
     withCluster({ net: 238 }, async (cluster) => {
       const run = (line: string) => cluster.exec("node1", ...line.split(" "));
-      const [program, file] = ["provider", "web.yaml"].map((each) =>
-        join(cluster.root("node1"), each),
-      );
+      const program = join(cluster.root("node1"), "provider");
+      const file = join(cluster.root("node1"), "web.yaml");
       const script = `#!/bin/sh\n[ -e $0.repaired ] || exit 22\nprintf '%s|' "$@" > $0.told\n`;
       writeFileSync(program, script, { mode: 0o755 });
       writeFileSync(file, FILE(program));
       expect(run(`muster apply ${file} --yes --force`).output).not.toContain("Not running");
-      const status = () => JSON.parse(run("muster status --json").output);
+      const status = (): Overview => JSON.parse(run("muster status --json").output);
       const fails = () => status().findings.some(({ kind }) => kind === "provider-fails");
       await until("the failure is named", 60_000, fails);
       expect(status().services).toMatchObject([{ name: "web", state: "running" }]);
@@ -46,7 +46,7 @@ test(
       expect(await answers()).toBe(200);
       for (const socket of idle) socket.destroy();
 
-      const target = status().services[0].servesOn[0] === "node2" ? "node3" : "node2";
+      const target = status().services[0]!.servesOn[0] === "node2" ? "node3" : "node2";
       expect(run(`muster move web ${target} --yes`).output).toContain(`web runs on ${target}`);
       writeFileSync(`${program}.repaired`, "");
       await until("the provider is told", 60_000, () => existsSync(`${program}.told`) && !fails());

@@ -6,5 +6,6 @@ export {
   takeBack,
   type Undoable,
   undoableChanges,
+  withSharedOnly,
 } from "./undo.ts";
 export { editMessage, isResource, isSetting, type Wording, wordingOf } from "./wording.ts";

@@ -8,11 +8,11 @@ import {
   guardsData,
   isApplyStop,
   isMeasured,
+  isTemporary,
   isWithheldPromotion,
   jobBansIn,
   jobOfBan,
   sameElement,
-  TEMPORARY_CLIENT,
   writerOf,
 } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -69,9 +69,15 @@ export function lossOf(discarded: Element, common: Element): Undoable {
   return { number, first: number, before, after, atMs: 0, guards: guardsIn(discarded) };
 }
 
-/** Whether a command wrote this version only as a step: the constraint of a move, or the stop of a restart or deletion. */
-function isTemporary(cib: Element): boolean {
-  return cib.get("update-client")?.endsWith(TEMPORARY_CLIENT) === true;
+/** A copy of `cib` without the resources, constraints and tags that `other` lacks. */
+export function withSharedOnly(cib: Element, other: Element): Element {
+  const copy = cib.clone();
+  for (const section of ["resources", "constraints", "tags"]) {
+    const theirs = configurationOf(other).first(section);
+    for (const each of configurationOf(copy).first(section)?.elements() ?? [])
+      if (theirs?.byId(each.id) == null) each.remove();
+  }
+  return copy;
 }
 
 /** Whether a move or a restart was under way in this version. */

@@ -89,7 +89,7 @@ export {
 } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";
-export { isPassingChange } from "./passing.ts";
+export { endsTemporaryChange, isPassingChange, isTemporary } from "./passing.ts";
 export { patchCib } from "./patch.ts";
 export { type Place, placesOf } from "./places.ts";
 export {

@@ -28,7 +28,7 @@ export const CHINESE_BAD_NIGHT: Record<keyof typeof ENGLISH_BAD_NIGHT, string> =
   "promotion-still-withheld.next":
     "'muster node lost' 因该副本可能缺少写入而设置了禁令。副本追上之后请解除，否则故障转移无法转到那里。",
   "promotion-waits.alone":
-    "请恢复一个缺失的节点。如果它们已永久丢失，'{order}' 会在缺少那些提交的情况下提升 {node}，并允许它在没有备库时提交。",
+    "请恢复一个缺失的节点。如果它们已永久丢失，'{order}' 会在缺少那些提交的情况下提升 {node}，并允许它在没有备库时提交。此后本节点的配置会胜过它们较新的配置。",
   "stopped.blank":
     "这台机器上没有集群。如果它是重装过的节点，请在另一个节点上运行 'muster node restore {subject} --start'。如果没有其他节点，请参见 'muster help bad-night'。要新建集群，请参见 'muster help install'。",
   "stopped.failed": "某个守护进程因此错误而结束。请消除其原因，再启动集群。",

@@ -22,12 +22,12 @@ export const ENGLISH_BAD_NIGHT = {
   "promotion-withheld.next": "Bring back a node that has the newest data.",
   "promotion-withheld.order":
     "Bring back a node that has the newest data. If it is lost for good, '{order}' promotes the copy on {node}. All writes that this copy lacks are then lost.",
-  "promotion-still-withheld.text": "A copy of {subject} may still not be promoted",
-  "promotion-still-withheld.on": "The copy of {subject} on {node} may still not be promoted",
+  "promotion-still-withheld.text": "A copy of {subject} is still banned from promotion",
+  "promotion-still-withheld.on": "The copy of {subject} on {node} is still banned from promotion",
   "promotion-still-withheld.next":
     "'muster node lost' has banned that, because the copy could lack writes. Lift the ban once it has caught up, or no failover can go there.",
   "promotion-waits.alone":
-    "Bring a missing node back. If they are lost for good, '{order}' promotes {node} without those commits, and lets it commit without a standby.",
+    "Bring a missing node back. If they are lost for good, '{order}' promotes {node} without those commits, and lets it commit without a standby. This node's configuration then wins over a newer one of theirs.",
   "stopped.blank":
     "This machine has no cluster. If it is a node that was installed anew, run 'muster node restore {subject} --start' on another node. If no other is left, see 'muster help bad-night'. For a new cluster, see 'muster help install'.",
   "stopped.failed":

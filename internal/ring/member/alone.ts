@@ -5,8 +5,8 @@
 import type { Member } from "./member.ts";
 import type { MemberPorts } from "./ports.ts";
 
-/** After a start, other nodes and the arbitrator get so long to be heard. */
-const LISTEN_MS = 10_000;
+/** After a start, other nodes and the arbitrator get so long to be heard. A switch may block a port for the first 50 s. */
+const LISTEN_MS = 60_000;
 /** A record that could not be erased is tried again after this time. */
 const RETRY_MS = 1_000;
 

@@ -97,7 +97,7 @@ export class SimulatedCluster {
   readonly onEvent: ((event: ClusterEvent) => void)[] = [];
   /** Told of each input of a scheduler. */
   readonly onScheduled: ((cib: Element) => void)[] = [];
-  /** A node was told to go on without the others, so that a minority can have quorum. */
+  /** A node was told to go on without the others, so that a minority can have quorum until all have met again. */
   hasGoneAlone = false;
   /** Other nodes have run beside it (L140). Nothing that follows can be judged. */
   hasTwoSides = false;

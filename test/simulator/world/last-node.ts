@@ -33,7 +33,9 @@ export function goOnAlone(
         cluster.knownLimits.push(`L140, ${rivals[0]!.name} runs without reaching ${last.name}`);
       cluster.hasTwoSides = true;
     }
-    if (isApart || queue.nowMs < untilMs) queue.after(LOOK_MS, look, true);
+    const haveMet = !isApart && own.members === machines.length;
+    if (haveMet) cluster.hasGoneAlone = false;
+    if (!haveMet || queue.nowMs < untilMs) queue.after(LOOK_MS, look, true);
   };
   const untilMs = queue.nowMs + 5_000;
   look();

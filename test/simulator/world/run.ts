@@ -203,11 +203,11 @@ class Run {
     this.#calm();
     const settledMs = this.#settle();
     if (this.#over()) return -1;
+    for (const bad of lostAtRest(cluster, this.#admin)) this.#checkers.fail(bad);
     if (settledMs < 0) {
       this.#checkers.lesser(`not at rest ${SETTLE_LIMIT_MS} ms after the last fault`);
       return settledMs;
     }
-    for (const bad of lostAtRest(cluster, this.#admin)) this.#checkers.fail(bad);
     for (const bad of [...unfinishedAtRest(cluster), ...nightlyJob(cluster)])
       this.#checkers.lesser(bad);
     return settledMs;

@@ -40,7 +40,7 @@ export async function restoreLocalSbd(
   if (entry === undefined) return;
   const { env } = context;
   const [saved, own] = [readSbdConfig(settingsText(entry.content)), await localSbdConfig(context)];
-  if (!own["SBD_OPTS"]) {
+  if (!["SBD_OPTS", "SBD_WATCHDOG_DEV", "SBD_DEVICE"].some((name) => own[name])) {
     const nodes = nodesOfBackup(context, entries);
     const host = (await env.tool(["uname", "-n"])).stdout.trim();
     const name = nodes.find(

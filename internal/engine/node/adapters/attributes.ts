@@ -76,9 +76,10 @@ export class AttributesAdapter {
     // A new engine removes its node's values from the CIB itself.
     if (event.type === "message" && event.message.kind === "own" && !event.message.fresh)
       this.#compareWithCib(event.from);
-    if (event.type === "message" && event.message.kind === "change")
+    if (event.type === "message" && event.message.kind === "change") {
       health.attributeChanged(event.message.request);
-    else if (["message", "members", "gone"].includes(event.type)) health.review();
+      this.#parts.group.attributeChanged(event.message.request);
+    } else if (["message", "members", "gone"].includes(event.type)) health.review();
   }
 
   #compareWithCib(node: string): void {

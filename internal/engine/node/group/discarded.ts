@@ -18,11 +18,20 @@ export function losesChanges(offer: Offer, winner: Offer): boolean {
   const period = periods[last];
   if (period === undefined) return false;
   const theirs = winner.lineage?.periods ?? [];
+  if (partsWithin(offer, last, winner)) return true;
   // The winner's records do not reach back so far. Only changes without quorum can be missing there.
   if (theirs[0] === undefined || compareBaselines(period.from, theirs[0].from) < 0)
     return compareBaselines(end, offer.ground ?? end) > 0;
   const shared = theirs.findIndex((other) => isSame(other, period));
   return shared < 0 || compareBaselines(end, endOf(winner, shared)) > 0;
+}
+
+/** The other copy's records begin in the midst of this period, so that copy was restored from a backup of that time. */
+function partsWithin(offer: Offer, index: number, other: Offer): boolean {
+  const [period, first] = [offer.lineage?.periods[index], other.lineage?.periods[0]];
+  if (period === undefined || first === undefined) return false;
+  const isLater = (a: Baseline, b: Baseline): boolean => compareBaselines(a, b) > 0;
+  return isLater(first.from, period.from) && isLater(endOf(offer, index), first.from);
 }
 
 /** Whether all of its administrators' changes were made with quorum. */
@@ -35,6 +44,7 @@ export function wasChangedWithQuorum(offer: Offer): boolean {
 export function commonEpoch(offer: Offer, other: Offer): number {
   const [own, theirs] = [offer.lineage?.periods ?? [], other.lineage?.periods ?? []];
   const at = own.findLastIndex((period) => theirs.some((each) => isSame(each, period)));
+  if (at < 0 && own.some((_, index) => partsWithin(offer, index, other))) return theirs[0]!.from[1];
   const shared = at < 0 ? -1 : theirs.findIndex((each) => isSame(each, own[at]!));
   return Math.min(endOf(offer, at)[1], endOf(other, shared)[1]);
 }

@@ -1,14 +1,17 @@
 import { ExitCode } from "../../../foundations/base/mod.ts";
-import { changeSummary } from "../../../foundations/changes/mod.ts";
+import { changeSummary, withSharedOnly } from "../../../foundations/changes/mod.ts";
 import {
   DISCARDED_ATTRIBUTE,
   DISCARDED_DETAILS,
+  endsTemporaryChange,
   isPassingChange,
+  isTemporary,
   propertiesOf,
   sameElement,
 } from "../../../foundations/cib/mod.ts";
 import type { RingEvent, RingMember } from "../../../foundations/ports/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
+import type { AttributeRequest } from "../../attributes/mod.ts";
 import { nameClash } from "../names.ts";
 import type { Parts } from "../parts.ts";
 import { epochsOf, ownBaseline } from "./baseline.ts";
@@ -27,6 +30,7 @@ import { type Applied, type MemberKey, memberKey, nodeIdOf, Replica } from "./re
 
 /** How long changes wait for the members to agree before their clients are told. */
 const QUEUED_CHANGES_MS = 60_000;
+const LONGEST_EDITS = 1_000;
 
 /** Messages that this layer deals with itself. */
 type InnerMessage = Extract<GroupMessage, { kind: "offer" | "image" | "change" }>;
@@ -57,6 +61,8 @@ export class Group {
   #reassembler = new Reassembler();
   #members: RingMember[] = [];
   #live = false;
+  /** The copy from before a change that its command is going to take back. */
+  #beforeTemporary: Element | null = null;
   /** The CIB was agreed on, and changed since, with quorum only. */
   #quorate: boolean;
   /** The members agreed with quorum, but a voter whose engine is absent may have a copy that has to win. */
@@ -239,17 +245,35 @@ export class Group {
   }
 
   #keepDiscarded(cib: Element, checkpoint: string, since: number): void {
-    const { attributes, changes, effects } = this.#parts;
-    changes.keepDiscarded({ checkpoint, cib });
+    this.#parts.changes.keepDiscarded({ checkpoint, cib });
     const [former, now] = [cib, this.replica.cib].map((each) => each.first("configuration"));
     // The other side may have made the same changes.
     if (former && now && sameElement(former, now)) return;
-    // After the join, which deletes the attributes of an earlier engine.
-    const edits = changeSummary(this.replica.cib, cib).join("; ");
+    // What only the winner has is no change of this copy.
+    const edits = changeSummary(withSharedOnly(this.replica.cib, cib), cib).join("; ");
+    const details = `${since} ${edits.length > LONGEST_EDITS ? `${edits.slice(0, LONGEST_EDITS)}...` : edits}`;
+    this.lineage.discarded = { checkpoint, details };
+    this.#tellOfDiscarded();
+  }
+
+  /** After the join, which deletes the attributes of an earlier engine. */
+  #tellOfDiscarded(): void {
+    const { attributes, effects } = this.#parts;
     effects.afterwards(() => {
-      attributes.set(DISCARDED_DETAILS, `${since} ${edits}`);
-      attributes.set(DISCARDED_ATTRIBUTE, checkpoint);
+      const { discarded } = this.lineage;
+      if (discarded === undefined) return;
+      attributes.set(DISCARDED_DETAILS, discarded.details);
+      attributes.set(DISCARDED_ATTRIBUTE, discarded.checkpoint);
     });
+  }
+
+  /** A change of a node attribute has come round the ring. */
+  attributeChanged({ name, value, nodes }: AttributeRequest): void {
+    const isHere = nodes.includes(this.#parts.options.nodeName);
+    if (name !== DISCARDED_ATTRIBUTE || value !== null || !isHere) return;
+    this.lineage.discarded = undefined;
+    this.outbox.replaced();
+    this.#parts.changes.persist();
   }
 
   #offered(from: RingMember, offer: Offer): void {
@@ -308,6 +332,8 @@ export class Group {
     if (this.#quorate || replaced) this.#asStored = false;
     if (replaced) this.outbox.replaced();
     this.#parts.membership.agreed(fresh, replaced);
+    this.#beforeTemporary = null;
+    this.#tellOfDiscarded();
     for (const message of this.outbox.release()) this.#parts.effects.send(message);
   }
 
@@ -344,10 +370,23 @@ export class Group {
 
   #recordChange({ before, after }: Applied, message: ChangeMessage): void {
     const from = ownBaseline(before);
-    if (!isByTool(message) || isPassingChange(before, after))
-      return this.lineage.changedByCluster(from);
+    const isPassing =
+      isTemporary(after) ||
+      isPassingChange(before, after) ||
+      (this.#beforeTemporary !== null && endsTemporaryChange(this.#beforeTemporary, after));
+    this.#beforeTemporary = isTemporary(after) ? (this.#beforeTemporary ?? before) : null;
+    // Members of an older version record it as a change, and all have to keep the same records.
+    const areAllNew = this.offers()
+      .values()
+      .every(({ wallMs }) => wallMs !== undefined);
+    if (!isByTool(message) || (isPassing && areAllNew)) return this.lineage.changedByCluster(from);
     const members = this.#members.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
-    this.lineage.changedByTool(from, members, this.#inCharge);
+    this.lineage.changedByTool(
+      from,
+      members,
+      this.#inCharge,
+      this.#parts.membership.quorum?.isAlone,
+    );
   }
 }
 

@@ -24,6 +24,8 @@ const fencedNode = z.object({
   name: z.string(),
   /** The engine run that was fenced: only a copy with this `writer` loses. Null: any copy of that node. */
   run: z.string().nullable(),
+  /** A person has declared it to be off, and this node has gone on alone. */
+  isDeclared: z.boolean().optional(),
 });
 type FencedNode = z.output<typeof fencedNode>;
 
@@ -34,6 +36,8 @@ export const lineageSchema = z.object({
   periods: z.array(period),
   /** Until they have joined again. */
   fenced: z.array(fencedNode),
+  /** The attributes that tell of this node's discarded changes, until somebody deletes them. It is not offered. */
+  discarded: z.object({ checkpoint: z.string(), details: z.string() }).optional(),
 });
 export type Lineage = z.output<typeof lineageSchema>;
 
@@ -57,7 +61,8 @@ interface Member {
  *   had when it left. This is stored, and names the engine run, so that it no longer counts once the
  *   node has joined others or has been changed with quorum again.
  * - This side does not know what that node has, as after fencing a node that never came up, and its
- *   configuration was changed after the fencing. This counts only while this side stays in charge.
+ *   configuration was changed after the fencing. This counts only while this side stays in charge, unless
+ *   this node goes on alone: what it has done since, such as a promotion, must outlast its restart.
  */
 export class LineageKeeper {
   readonly #firstRun: string;
@@ -65,6 +70,7 @@ export class LineageKeeper {
   #writer: string | null;
   #periods: Period[];
   #fenced: FencedNode[];
+  discarded: Lineage["discarded"];
   /** Engine runs by node name: the members, and those that left while this side was in charge. */
   readonly #followed = new Map<string, string>();
   /** Fenced nodes whose copies lose as soon as a tool changes the configuration here. */
@@ -75,6 +81,7 @@ export class LineageKeeper {
     this.#writer = stored.writer;
     this.#periods = stored.periods;
     this.#fenced = stored.fenced;
+    this.discarded = stored.discarded;
   }
 
   get #run(): string {
@@ -97,8 +104,14 @@ export class LineageKeeper {
   }
 
   stored(): Lineage {
-    const fenced = this.#fenced.filter(({ run }) => run !== null);
-    return { writer: this.#writer, periods: this.#periods, fenced };
+    const fenced = this.#fenced.filter(({ run, isDeclared }) => run !== null || isDeclared);
+    const { discarded } = this;
+    return {
+      writer: this.#writer,
+      periods: this.#periods,
+      fenced,
+      ...(discarded && { discarded }),
+    };
   }
 
   /** The members have agreed on a copy; `holders` are those that offered it. */
@@ -120,11 +133,12 @@ export class LineageKeeper {
   }
 
   /** The configuration was changed by a tool; `from` is its version before that. */
-  changedByTool(from: Baseline, members: number[], inCharge: boolean): void {
+  changedByTool(from: Baseline, members: number[], inCharge: boolean, isAlone = false): void {
     this.#continuePeriod(from, members);
     if (!inCharge) return;
     this.#writer = this.#run;
-    for (const name of this.#losingAtChange) this.#addFenced({ name, run: null });
+    for (const name of this.#losingAtChange)
+      this.#addFenced({ name, run: null, ...(isAlone && { isDeclared: true }) });
     this.#losingAtChange.clear();
   }
 

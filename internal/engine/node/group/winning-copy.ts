@@ -17,10 +17,15 @@ function withoutFenced(offers: ReadonlyMap<MemberKey, Offer>): ReadonlyMap<Membe
   const all = [...offers.values()];
   // Members of an older version would come to another end.
   if (all.some(({ lineage }) => lineage === undefined)) return offers;
-  const beats = (fencer: Offer, { name, lineage, version }: Offer): boolean =>
-    fencer.version[0] >= version[0] &&
-    fencer.lineage!.fenced.some(({ name: fenced, run }) =>
-      run === null ? fenced === name : run === lineage!.writer,
+  // The record of a declaration is stored, so the node may have got those changes from a third one since.
+  const isSpent = (fencer: Offer, offer: Offer): boolean =>
+    all.every(({ wallMs }) => wallMs !== undefined) && !losesChanges(fencer, offer);
+  const beats = (fencer: Offer, offer: Offer): boolean =>
+    fencer.version[0] >= offer.version[0] &&
+    fencer.lineage!.fenced.some(({ name, run, isDeclared }) =>
+      run === null
+        ? name === offer.name && !(isDeclared && isSpent(fencer, offer))
+        : run === offer.lineage!.writer,
     );
   const left = [...offers].filter(
     ([, offer]) => !all.some((other) => beats(other, offer) && !beats(offer, other)),

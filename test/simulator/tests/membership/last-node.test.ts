@@ -1,6 +1,14 @@
 /** "The last node" in internal/safety.md, and which configuration wins when the others return. */
 import { describe, expect, setDefaultTimeout, test } from "bun:test";
-import { discardedIn, setJobBans } from "../../../../internal/foundations/cib/mod.ts";
+import {
+  commonEpoch as commonEpochOf,
+  losesChanges,
+} from "../../../../internal/engine/node/group/discarded.ts";
+import {
+  DISCARDED_ATTRIBUTE,
+  discardedIn,
+  setJobBans,
+} from "../../../../internal/foundations/cib/mod.ts";
 import { printXml } from "../../../../internal/foundations/xml/mod.ts";
 import { primitive } from "../../world/configuration.ts";
 import { goOnAlone } from "../../world/last-node.ts";
@@ -39,7 +47,7 @@ describe.each([2, 3, 5])("the last of %d nodes", (nodes) => {
     const { site, cluster, isRecorded, serves, goOn, reboot } = siteOf(nodes);
     goOn();
     reboot();
-    expect(serves(40_000)).toBe(true);
+    expect(serves(90_000)).toBe(true);
     cluster.run(60_000);
     expect(site.resets).toEqual([]);
     site.repair();
@@ -108,17 +116,21 @@ test("a confirmation ends a wait for the watchdog that has begun", () => {
 });
 
 describe("a survivor with an old configuration", () => {
-  function staleSurvivor() {
+  const URGENT = {
+    operation: "create",
+    scope: "resources",
+    input: primitive("urgent", ""),
+  } as const;
+  function staleSurvivor(changes = 1) {
     const all = siteOf(3);
     const { site, cluster, last, goOn } = all;
     site.strike("halt node1");
     cluster.run(10_000);
-    cluster.cib("node2", {
-      operation: "create",
-      scope: "resources",
-      input: primitive("newer", ""),
-    });
-    cluster.run(5_000);
+    for (let count = 0; count < changes; count++) {
+      const input = primitive(`newer${count || ""}`, "");
+      cluster.cib("node2", { operation: "create", scope: "resources", input });
+      cluster.run(5_000);
+    }
     site.strike("power-off node2 node3");
     last.powerOn();
     goOn();
@@ -142,12 +154,49 @@ describe("a survivor with an old configuration", () => {
   test("wins once it was changed, and the others say what they have lost", () => {
     const { site, cluster, last, hasNewer } = staleSurvivor();
     const commonEpoch = Number(last.node!.cib.get("epoch"));
-    site.strike("change-on node1 urgent");
+    cluster.cib("node1", URGENT);
     cluster.run(2_000);
     site.repair();
     const [lost] = discardedIn(last.node!.cib);
     expect([hasNewer(), lost?.edits]).toEqual([false, expect.stringContaining("newer")]);
     expect(lost!.commonEpoch).toBeLessThanOrEqual(commonEpoch);
+    expect(lost!.edits).not.toContain("urgent");
+  });
+
+  test("the others say so after their restart too, until somebody deletes that", () => {
+    const { site, cluster, last } = staleSurvivor();
+    const keepers = () => discardedIn(last.node!.cib).map(({ node }) => node);
+    const restart = (): void => {
+      for (const node of ["node2", "node3"]) {
+        site.strike(`halt ${node}`);
+        cluster.run(20_000);
+        site.repair();
+      }
+    };
+    cluster.cib("node1", URGENT);
+    cluster.run(2_000);
+    site.repair();
+    restart();
+    expect(keepers().sort()).toEqual(["node2", "node3"]);
+    cluster.call("node1", "attributeUpdate", {
+      name: DISCARDED_ATTRIBUTE,
+      node: "node2",
+      value: null,
+    });
+    cluster.run(5_000);
+    restart();
+    expect(keepers()).toEqual(["node3"]);
+  });
+
+  test.each(["alone", "together with the others"])("keeps its change when it boots %s", (how) => {
+    const { site, cluster, last, reboot } = staleSurvivor(4);
+    cluster.cib("node1", URGENT);
+    cluster.run(2_000);
+    reboot();
+    if (how === "alone") cluster.run(90_000);
+    site.repair();
+    expect(last.node!.cib.byId("urgent")).not.toBeNull();
+    expect(discardedIn(last.node!.cib)).toHaveLength(2);
   });
 });
 
@@ -160,4 +209,17 @@ test.each([90_000, -3_600_000])("every node knows a DC's clock that jumps by %d 
     (name) => Math.round((cluster.call(name, "info", {}).dcAheadMs ?? 0) / 1000) || 0,
   );
   expect(ahead).toEqual(site.names.map((name) => (name === dc ? 0 : stepMs / 1000)));
+});
+
+test("a copy that was restored from a backup lacks what the others have changed since", () => {
+  const offer = (epoch: number, from: number, members: number[]) =>
+    ({
+      digest: `${epoch}`,
+      version: [0, epoch, 0],
+      ground: [0, epoch],
+      lineage: { periods: [{ from: [0, from], members }] },
+    }) as never;
+  const [others, restored] = [offer(22, 3, [1, 2, 3]), offer(23, 20, [1])];
+  expect([losesChanges(others, restored), commonEpochOf(others, restored)]).toEqual([true, 20]);
+  expect(losesChanges(offer(20, 3, [1, 2, 3]), restored)).toBe(false);
 });

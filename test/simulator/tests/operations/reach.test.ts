@@ -1,7 +1,13 @@
 /** An address is tried from the other nodes. What they say is compared with what a client gets. */
 import { expect, test } from "bun:test";
 import { printXml } from "../../../../internal/foundations/xml/mod.ts";
-import { figuresOf, merge, observe } from "../../../../internal/reports/availability/mod.ts";
+import {
+  figuresOf,
+  type Lanes,
+  merge,
+  observe,
+  type Position,
+} from "../../../../internal/reports/availability/mod.ts";
 import { Site } from "../../world/clients/site.ts";
 import { meta } from "../../world/configuration.ts";
 import { Files } from "../../world/reports/files.ts";
@@ -25,8 +31,8 @@ function recording(site: Site) {
   site.cluster.run(30_000);
   machine!.startAgain();
   site.cluster.run(60_000);
-  const lanes = [];
-  let position = null;
+  const lanes: Lanes[] = [];
+  let position: Position | null = null;
   const keep = () => {
     const records = { cib: printXml(machine!.disk.read().cib), history: [] };
     const witness = { records, facts: files.facts(), aliveMs: machine!.clockMs, present: null };
@@ -102,9 +108,12 @@ test.each([false, true])(
   "ordinary work and other faults never raise it (clone: %p)",
   (isCloned) => {
     const site = new Site({ isCloned, web: { "health-check-restart": "20s" } });
-    const events = [];
+    const events: unknown[] = [];
     for (const machine of site.cluster.machines)
-      machine.onEffect = ({ event }) => event?.kind === "reach-changed" && events.push(event);
+      machine.onEffect = (effect) =>
+        effect.type === "log" &&
+        effect.event?.kind === "reach-changed" &&
+        events.push(effect.event);
     const holder = () => site.cluster.machine(site.holder);
     for (const work of [
       () => site.view.hung.add(site.holder),

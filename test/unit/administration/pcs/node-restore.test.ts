@@ -52,10 +52,13 @@ test("a node gets SBD under its own name, the certificates and the tokens", asyn
   expect(ran).toContainValues(["systemctl enable sbd.service", "pcs cluster enable"]);
   const { knownHosts } = machines.at("node2").world;
   knownHosts.change({ node1: { ...knownHosts.hosts()["node1"]!, token: "newer" } }, ["far1"]);
+  const byHand = "SBD_WATCHDOG_DEV=/dev/watchdog7\n";
+  machines.at("node2").disk.writeAtomic("/etc/default/sbd", byHand);
   await machines.pcs("node2", "config restore --local", (env) => ({
     ...env,
     archive: { ...env.archive, unpack: async () => ok(sent) },
   }));
+  expect(machines.file("node2", "/etc/default/sbd")).toBe(byHand);
   expect(machines.file("node2", `${NODE_CERTIFICATES}/ca.pem`)).toBe("authority");
   expect(knownHosts.hosts()).toMatchObject({ node1: { token: "newer" }, far1: { token: "t" } });
 });
