@@ -70,7 +70,7 @@ async function ownWords([command, ...rest]: string[], begun: string): Promise<st
   if (command === "help")
     return rest.length > 0
       ? []
-      : Object.keys((await import("../../internal/command-support/help/mod.ts")).PAGES);
+      : ["all", ...Object.keys((await import("../../internal/command-support/help/mod.ts")).PAGES)];
   if (!ownNames().includes(command)) return wordsAfter(command, rest, begun);
   const declared = await declarationOf(command);
   const given = argumentPlaces(rest, allOptions(declared)).map((at) => rest[at]!);

@@ -1,17 +1,13 @@
-import { ALIASES, GUIDES, PAGES, REFERENCE } from "../../internal/command-support/help/mod.ts";
-import {
-  type Command,
-  errOut,
-  out,
-  runCommand,
-} from "../../internal/command-support/program/mod.ts";
+import { ALIASES, PAGES } from "../../internal/command-support/help/mod.ts";
+import { errOut, out, runCommand } from "../../internal/command-support/program/mod.ts";
 import { commands, ownNames } from "../commands.ts";
+import { everything, firstSteps, overview, topics } from "./lists.ts";
 
 /** `muster help [TOPIC]`. A word that is no topic is looked for in the pages. */
 export async function help(words: string[]): Promise<number> {
   const asked = words.join(" ").toLowerCase().replace(/\.md$/, "");
-  if (asked === "" || asked.startsWith("-")) {
-    out(overview());
+  if (asked === "" || asked === "all" || asked.startsWith("-")) {
+    out(asked === "all" ? everything() : overview());
     return 0;
   }
   const page = pageAbout(asked);
@@ -70,75 +66,8 @@ function forTerminal(page: string): string {
     .replace(/\[([^\]]+)\]\(#[\w-]+\)/g, "$1");
 }
 
-function row(name: string, about: string): string {
-  return `  ${name.padEnd(24)} ${about}\n`;
-}
-
-function topics(pages: [string, string][]): string {
-  return pages.map(([topic, text]) => row(topic, /^# (.*)/.exec(text)?.[1] ?? "")).join("");
-}
-
-function commandList(wanted: "own" | "program" | "internal"): string {
-  const groupOf = ({ internal, subcommand }: Command): typeof wanted =>
-    internal ? "internal" : subcommand ? "own" : "program";
-  return Object.entries(commands)
-    .filter(([, command]) => groupOf(command) === wanted)
-    .sort(([a], [b]) => a.localeCompare(b))
-    .map(([name, command]) => row(name, command.summary))
-    .join("");
-}
-
 /** `muster --help`. It fits on a screen of 24 lines. */
 export function usage(): number {
-  out(`${firstSteps()}\n'muster help' lists all commands and the manual's topics.\n`);
+  out(`${firstSteps()}\n'muster help' lists the commands by task, and the manual's topics.\n`);
   return 0;
-}
-
-function firstSteps(): string {
-  return `muster: a complete high-availability cluster in one executable
-
-Usage: muster COMMAND [ARGUMENTS]
-
-If you are new to it:
-${row("muster demo", "watch a cluster on this machine survive three faults")}\
-${row("muster help concepts", "learn how a cluster works")}\
-${row("muster init NODE...", "make a cluster of your servers; see 'help install'")}\
-${row("muster example", "print a first service for 'muster apply'")}
-On a cluster:
-${row("muster status", "is all well, and what happened last night?")}\
-${row("muster availability", "for how long did each service not serve?")}\
-${row("muster check", "would failover work?")}\
-${row("muster drill", "prove it: move each service, or fence a node")}\
-${row("muster move SERVICE", "also restart, reload, sync, stop, start, maintenance")}\
-${row("muster standby NODE", "move all services away from a node")}\
-${row("muster undo", "see the last changes, and take one back")}\
-${row("muster apply FILE", "make the configuration agree with a YAML file")}\
-${row("muster rolling reboot", "patch and reboot one node after the other")}\
-${row("pcs --help", "all other changes; --dry-run shows the effect first")}`;
-}
-
-function overview(): string {
-  return `${firstSteps()}
-Own commands:
-${commandList("own")}
-Programs, also under their own names:
-${commandList("program")}
-Commands that the cluster runs itself:
-${commandList("internal")}
-'muster COMMAND --help' shows the usage of a command.
-
-The manual's guides, by 'muster help TOPIC':
-${topics(Object.entries(GUIDES))}
-Its reference:
-${topics(Object.entries(REFERENCE))}
-Other names for topics:
-${aliases()}`;
-}
-
-function aliases(): string {
-  return Object.entries(ALIASES)
-    .map(([name, page]) =>
-      row(name, page.includes("#") ? `A part of ${page.split("#")[0]}` : `The same as ${page}`),
-    )
-    .join("");
 }

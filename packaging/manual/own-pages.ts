@@ -17,7 +17,7 @@ import { escapeRoff, page, SEE_ALSO } from "./roff.ts";
 const CONVENTIONS = `These options mean the same in every command that has them: --json, --json-lines, --quiet,
 --yes, --dry-run and --wait. 'muster help command-reference' explains them.
 
-'muster help' lists the topics of the manual, and the programs that muster replaces, such as pcs and crm_mon.
+'muster help all' lists the topics of the manual, and the programs that muster replaces, such as pcs and crm_mon.
 'muster help TOPIC' prints a topic.`;
 
 /** muster(8) and a page for each command, by the name of its file. */

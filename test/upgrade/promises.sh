@@ -117,8 +117,8 @@ surface() {
   local d; d=$(dist "$1")
   {
     ls "$d/bin" | sed 's/^/name /'
-    # Since 0.6.0, --help fits on one screen, and 'muster help' has the whole list.
-    { "$d/muster" --help; "$d/muster" help; } 2>/dev/null | sed -nE 's/^  ([a-z][a-z_-]+)  .*/command \1/p'
+    # Since 0.6.0, --help fits on one screen, and 'muster help' has the whole list. Since 0.8.0, 'muster help all' has it.
+    { "$d/muster" --help; "$d/muster" help; "$d/muster" help all | sed -n '/^Own commands:/,$p'; } 2>/dev/null | sed -nE 's/^  ([a-z][a-z_-]+)  .*/command \1/p'
     for tool in $(ls "$OLD/bin"); do
       case $tool in
         muster | pcs | pcsd | pacemakerd | pacemaker-remoted | corosync) continue ;;

@@ -6,7 +6,7 @@ import type { Declaration } from "./declaration.ts";
 
 /** One command: a program with a name of its own, or a subcommand of `muster`. */
 export interface Command {
-  /** One line for `muster help`. */
+  /** One line for `muster help all`. */
   summary: string;
   /** Imports the command's module when it is called, and only then: start-up time is a feature. */
   load: () => Promise<{ main: CommandMain }>;

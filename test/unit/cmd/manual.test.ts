@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { ownNames } from "../../../cmd/commands.ts";
 import { pageAbout } from "../../../cmd/help/manual.ts";
 import { PAGES } from "../../../internal/command-support/help/pages.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
@@ -87,7 +88,7 @@ test("every topic that a message or a manual page names exists", () => {
   const text = [...files, ...pages].map(read).join().replaceAll("\\-", "-");
   const topics = [...new Set(text.match(/(?<=muster help )[a-z][a-z-]+/g))];
   expect(topics).toContain("two-nodes");
-  expect(topics.filter((topic) => pageAbout(topic) === undefined)).toEqual([]);
+  expect(topics.filter((topic) => topic !== "all" && pageAbout(topic) === undefined)).toEqual([]);
 });
 
 test("every topic name of an earlier release still finds a page", () => {
@@ -102,15 +103,27 @@ test("every topic name of an earlier release still finds a page", () => {
   expect(pageAbout("remote")).toStartWith("# Remote nodes, guests and bundles\n");
 });
 
+test("muster help fits on two screens of 80 by 24, and names every own command and every topic", () => {
+  const lines = help().slice("0 ".length).trimEnd().split("\n");
+  expect(lines.length).toBeLessThanOrEqual(48);
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
+  const named = lines.flatMap((line) => /^ {2}(\S.*?)( {2}|$)/.exec(line)?.[1]?.split(/, ?/) ?? []);
+  expect([...ownNames(), ...Object.keys(PAGES)].filter((name) => !named.includes(name))).toEqual(
+    [],
+  );
+  expect(named).not.toContain("crm_mon");
+});
+
 test.each([
-  [[], /runs itself:\n( {2}.*\n)* {2}corosync-ipc .*\n {2}dlm-fence /],
-  [[], /^0 muster: .*Own commands.* install +Install a cluster/s],
+  [["all"], /runs itself:\n( {2}.*\n)* {2}corosync-ipc .*\n {2}dlm-fence /],
+  [[], /^0 .*Daily work:.* standby,.*guides.* install,.*'muster help all'/s],
   [["install"], /^0 # Install a cluster.*`muster help operate`/s],
   [["Fencing"], /^0 # Fencing.*\(`muster help L4`\)/s],
   [["L4"], /^0 #+ L4\. In a pair[^#]*$/],
   [["limits"], /^0 ## Limits of size[^<]*$/],
   [["crm_mon"], /^0 .*muster crm_mon --help/s],
-  [[], /^ {2}foresee +The same as dry-run$/m],
+  [["all"], /^ {2}foresee +The same as dry-run$/m],
+  [["all"], /^ {2}crm_mon +shows the state/m],
   [["quorum", "unblock"], /^0 These topics.* bad-night /s],
   [["__proto__"], /^1 muster: no page mentions '__proto__'.* install /s],
 ])("muster help %j", (words, expected) => {
