@@ -55,6 +55,7 @@ export const CHINESE_SERVICES = {
   "Last year": "最近一年",
   "{0} days": "{0} 天",
   "no record": "无记录",
+  "no outage seen": "未见中断",
   "Days with a fault: {0}. Days with a planned outage: {1}.":
     "有故障的天数：{0}。有计划中断的天数：{1}。",
   "serves, or is online": "服务中或在线",

@@ -30,12 +30,14 @@ async function readDays(overview: Overview): Promise<Overview["days"]> {
   const period = { fromMs: Date.now() - DAYS * DAY_MS, toMs: Date.now() };
   const lanes = await (await import("../availability/mod.ts")).quickLanes(overview, period);
   if (lanes === null) return undefined;
-  const { figuresOf, laneKey, stripOf } = await import("../../reports/availability/mod.ts");
+  const { figuresOf, laneKey, shareOf, stripOf } = await import(
+    "../../reports/availability/mod.ts"
+  );
   return Object.fromEntries(
     overview.services.map(({ name }) => {
       const lane = lanes.get(laneKey("service", name)) ?? [];
       const states = stripOf(lane, period.fromMs, DAY_MS, DAYS);
-      return [name, { available: figuresOf(name, lane).available, states }];
+      return [name, { ...shareOf(figuresOf(name, lane)), states }];
     }),
   );
 }

@@ -1,7 +1,15 @@
 /** How available each service was: every node's own observations, their merger, and the figures. */
 export { csvOf } from "./csv.ts";
 export { observe, type Witness } from "./observe.ts";
-export { figuresOf, outagesIn, percentText, reportOf, stripOf } from "./report.ts";
+export {
+  figuresOf,
+  outagesIn,
+  percentText,
+  reportOf,
+  type Share,
+  shareOf,
+  stripOf,
+} from "./report.ts";
 export { Position } from "./scene.ts";
 export {
   clip,

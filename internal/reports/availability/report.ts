@@ -96,6 +96,19 @@ export function reportOf(
   return { ...period, services };
 }
 
+/** A service's availability, and how much time it rests on. */
+export interface Share {
+  available: number | null;
+  recordedMs: number;
+  downMs: number;
+}
+
+export function shareOf(figures: Omit<Figures, "name">): Share {
+  const { available, servingMs, unknownMs, plannedMs, unplannedMs } = figures;
+  const downMs = plannedMs + unplannedMs;
+  return { available, recordedMs: servingMs + unknownMs + downMs, downMs };
+}
+
 /** Rounded down, so that a single lost second never reads as 100 %. */
 export function percentText(available: number): string {
   return available === 1 ? "100" : (Math.floor(available * 100_000) / 1000).toFixed(3);

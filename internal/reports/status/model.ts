@@ -541,7 +541,15 @@ export const Overview = z
       .optional()
       .describe("The last 24 hours, newest first; absent if the caller may not read the logs"),
     days: z
-      .record(z.string(), z.object({ available: z.number().nullable(), states: z.string() }))
+      .record(
+        z.string(),
+        z.object({
+          available: z.number().nullable(),
+          recordedMs: z.number(),
+          downMs: z.number(),
+          states: z.string(),
+        }),
+      )
       .optional()
       .describe(
         "Only in the stream of events: each service's last 30 days, as far as this node knows. `states` has a letter for each day, oldest first: s serving, p planned outage, f fault, u unknown, - no record",

@@ -1,11 +1,13 @@
 /** What the overview and a service's own page both show of it. */
 import type { FC } from "hono/jsx";
-import { percentText } from "../../../reports/availability/mod.ts";
+import { percentText, type Share } from "../../../reports/availability/mod.ts";
 import type { Overview, ServiceState } from "../../../reports/status/mod.ts";
 import { t } from "../frame.ts";
-import { Chip, NodeLink, Said } from "../parts.tsx";
+import { Chip, duration, NodeLink, Said } from "../parts.tsx";
 
 const MOST_LISTED = 4;
+/** A day. The record of the last 24 hours lacks its newest seconds. */
+const LEAST_FOR_SHARE_MS = 86_400_000 - 60_000;
 /** The class, top and height of a day's bar, by the letter of its state. The height tells the state without a colour. */
 const BARS = {
   "-": ["none", 17, 1],
@@ -51,8 +53,11 @@ export const Addresses: FC<ServiceState> = ({ addresses }) => (
   </span>
 );
 
-export function shareText(available: number | null): string {
-  return available === null ? t("no record") : `${percentText(available)} %`;
+/** The share of a short record misleads: one failover in a cluster's first minutes would read as 68 %. */
+export function shareText({ available, recordedMs, downMs }: Share): string {
+  if (available === null) return t("no record");
+  if (recordedMs >= LEAST_FOR_SHARE_MS) return `${percentText(available)} %`;
+  return downMs === 0 ? t("no outage seen") : t("down for {0}", duration(downMs));
 }
 
 /** A bar for each of the last 30 days. It leads to the timeline of that time. */
@@ -61,7 +66,7 @@ export const Days: FC<{ overview: Overview; name: string }> = ({
   name,
 }) => {
   if (!Object.hasOwn(days, name)) return null;
-  const { available, states } = days[name]!;
+  const { states, ...share } = days[name]!;
   const count = (letter: string): number => states.split(letter).length - 1;
   const label = t(
     "Days with a fault: {0}. Days with a planned outage: {1}.",
@@ -86,7 +91,7 @@ export const Days: FC<{ overview: Overview; name: string }> = ({
           return count(letter) > 0 && <path class={state} d={[...states].map(bar).join("")} />;
         })}
       </svg>
-      <span>{shareText(available)}</span>
+      <span>{shareText(share)}</span>
     </a>
   );
 };

@@ -1,6 +1,12 @@
 /** The past: first its picture, then the story of each outage, then every event. */
 import type { Child, FC } from "hono/jsx";
-import { type Lanes, laneKey, outagesIn, parseLanes } from "../../../reports/availability/mod.ts";
+import {
+  type Lanes,
+  laneKey,
+  outagesIn,
+  parseLanes,
+  shareOf,
+} from "../../../reports/availability/mod.ts";
 import {
   type History,
   type Overview,
@@ -103,9 +109,9 @@ const Availability: FC<Props & { history: History; lanes: Lanes }> = (props) => 
     storyAt: (atMs) =>
       `?${new URLSearchParams({ ...kept, find, page: String(shown.page), lane: key, at: String(atMs) })}#story`,
   });
-  const services = shown.items.map(({ name, available }) => ({
+  const services = shown.items.map(({ name, ...figures }) => ({
     ...row(laneKey("service", name), states.has(name) ? <ServiceLink name={name} /> : name),
-    figure: shareText(available),
+    figure: shareText(shareOf(figures)),
   }));
   const nodes = overview.nodes
     .filter(({ type }) => type === "member")
