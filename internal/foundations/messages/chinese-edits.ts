@@ -6,6 +6,7 @@ export const CHINESE_EDITS: Record<keyof typeof ENGLISH_EDITS, string> = {
   "decision.change": "[change] {resource}（{where}）",
   "decision.due-to": "{what}，原因：{why}",
   "decision.fence": "隔离（{action}）{node}：{why}",
+  "decision.for-restart": "为重启而停止 {resource}（{where}）",
   "edit.added": "添加了 {subject}",
   "edit.avoids": "{resource} 避开 {node}，分数 {score}",
   "edit.ban-cleared": "解除了 {what} 在 {node} 上运行的禁令",

@@ -5,6 +5,7 @@ export const ENGLISH_EDITS = {
   "decision.change": "{change} {resource} ({where})",
   "decision.due-to": "{what} due to {why}",
   "decision.fence": "Fence ({action}) {node} '{why}'",
+  "decision.for-restart": "{resource} ({where}) is stopped for a restart",
   "edit.added": "added {subject}",
   "edit.avoids": "{resource} avoids {node}, score {score}",
   "edit.ban-cleared": "cleared the ban of {what} from {node}",

@@ -90,6 +90,11 @@ export function hasCode(value: Value, codes: readonly Code[]): boolean {
   );
 }
 
+/** The message for the page: each part that has the value `plainly` gives way to that. */
+export function inPlainWords(message: Message): Message {
+  return JSON.parse(JSON.stringify(message), (_, value) => value?.values?.plainly ?? value);
+}
+
 /** Whether this release can put it into words. A stored message may stem from a later one. */
 export function isKnown(value: unknown): value is Message {
   const isValue = (each: unknown): boolean =>

@@ -6,6 +6,7 @@ export {
   distinct,
   english,
   hasCode,
+  inPlainWords,
   isKnown,
   joined,
   type Message,

@@ -1,6 +1,6 @@
 import type { Child, FC, PropsWithChildren } from "hono/jsx";
 import { printable } from "../../foundations/base/mod.ts";
-import { english, type Message } from "../../foundations/messages/mod.ts";
+import { english, inPlainWords, type Message } from "../../foundations/messages/mod.ts";
 import type { LogRequest, ProblemBody, Supposition } from "../../reports/status/mod.ts";
 import { commandLine } from "./command-line.ts";
 import type { FormName } from "./forms/table.ts";
@@ -38,7 +38,8 @@ export const Said: FC<{ text: string }> = ({ text }) => (
 /** A message in the reader's language. A string has no code, and stays as it is. */
 export const Explained: FC<{ text: string | Message }> = ({ text }) => {
   if (typeof text === "string") return <Said text={text} />;
-  const [original, shown] = [english(text), inLanguage(text)];
+  const message = inPlainWords(text);
+  const [original, shown] = [english(message), inLanguage(message)];
   return <bdi lang={shown === original ? "en" : "zh"}>{printable(shown, LONGEST_TEXT)}</bdi>;
 };
 

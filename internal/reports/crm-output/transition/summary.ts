@@ -6,6 +6,7 @@ import {
   type WorkingSet,
 } from "../../../engine/scheduler/mod.ts";
 import { withoutInstance } from "../../../foundations/base/mod.ts";
+import { jobBansIn, jobOfBan, readJobBan } from "../../../foundations/cib/mod.ts";
 import { asMessage, type Message, say } from "../../../foundations/messages/mod.ts";
 import { Element } from "../../../foundations/xml/mod.ts";
 import type { Sink } from "../output/sink.ts";
@@ -128,10 +129,21 @@ export function transitionItems(working: WorkingSet): TransitionItem[] {
       }),
     }),
   );
-  return [...fencings, ...working.resources.flatMap(plannedChanges).map(changeItem)];
+  const bans = jobBansIn(working.cib)
+    .filter((ban) => ["restart", "sync"].includes(jobOfBan(ban)!))
+    .map(readJobBan);
+  const isRestarted = ({ resource, from }: PlannedChange): boolean =>
+    bans.some(
+      (ban) =>
+        working.resourcesById.get(ban.resource)?.top() === resource.top() &&
+        !ban.promoted &&
+        !ban.except.includes(from?.name ?? ""),
+    );
+  const changes = working.resources.flatMap(plannedChanges);
+  return [...fencings, ...changes.map((each) => changeItem(each, isRestarted(each)))];
 }
 
-function changeItem(planned: PlannedChange): TransitionItem {
+function changeItem(planned: PlannedChange, isRestarted: boolean): TransitionItem {
   const {
     change,
     resource,
@@ -147,7 +159,16 @@ function changeItem(planned: PlannedChange): TransitionItem {
     const message = action.runnable ? plain : say("decision.blocked", { what: plain });
     return { change, subject, names: [subject, ...nodes], message };
   }
-  const values = { what: plain, why: asMessage(reasonText(reason)) };
+  const isRestartStop = isRestarted && change === "Stop" && reason.kind === "no-node-available";
+  // The sentence keeps Pacemaker's words, which scripts may know. The page shows `plainly` in its place.
+  const values = {
+    what: plain,
+    why: asMessage(reasonText(reason)),
+    ...(isRestartStop &&
+      action.runnable && {
+        plainly: say("decision.for-restart", { resource: resource.id, where: details(planned) }),
+      }),
+  };
   const message = say(action.runnable ? "decision.due-to" : "decision.blocked-due-to", values);
   return { change, subject, names: [subject, ...nodes, ...namesIn(reason)], message };
 }

@@ -1,4 +1,6 @@
 import { expect, test } from "bun:test";
+import { setJobBans } from "../../../../internal/foundations/cib/mod.ts";
+import { english, inPlainWords } from "../../../../internal/foundations/messages/mod.ts";
 import { type Element, printXml } from "../../../../internal/foundations/xml/mod.ts";
 import { setPair } from "../../../../internal/reports/forecast/pairs.ts";
 import { type NodeRecords, timelineFactsOf } from "../../../../internal/reports/timeline/mod.ts";
@@ -84,3 +86,22 @@ test("what waits behind a fencing that was given up is not missed", () => {
   expect(absent(0)?.join()).toContain("start db_start_0");
   expect(absent(1)).toEqual([]);
 });
+
+test.each([
+  ["restart", [], "db (node1) is stopped for a restart"],
+  ["sync", [], "db (node1) is stopped for a restart"],
+  ["move", [], "Stop db (node1) due to node availability"],
+  // The restart wants it on node1, so something else has stopped it.
+  ["restart", ["node1"], "Stop db (node1) due to node availability"],
+])(
+  "the page tells why the job %s has stopped a resource that may run on %j",
+  (kind, except, told) => {
+    const cib = paperCluster({ resources: service("db") });
+    setJobBans(cib, { id: "muster-job-a", kind }, [{ resource: "db", except }], NOW_MS);
+    if (except.length > 0) setPair(cib.byId("db")!, "meta_attributes", "target-role", "Stopped");
+    const { events } = timeline(decidedOn(cib, [STARTED, CALCULATED]));
+    const { text, message } = events.find((each) => each.kind === "decision")!;
+    expect(text).toBe("decided: Stop db (node1) due to node availability");
+    expect(english(inPlainWords(message!))).toBe(`decided: ${told}`);
+  },
+);
