@@ -1,4 +1,4 @@
-/** `machine-pictures.ts ADDRESS FOLDER`: the README's picture and some views, from a node of the lab. `test/lab/reports/availability.ts` runs it. */
+/** `machine-pictures.ts ADDRESS FOLDER`: some views, from a node of the lab. `test/lab/reports/availability.ts` runs it. */
 import { join } from "node:path";
 import { launchChromium } from "../harness/browser.ts";
 
@@ -16,9 +16,6 @@ await page.getByLabel("User").fill("hacluster");
 await page.getByLabel("Password").fill("lab");
 await page.keyboard.press("Enter");
 await page.locator(".days").first().waitFor();
-const { y, height } = (await page.locator("main li.entry").first().boundingBox())!;
-const clip = { x: 0, y: 0, width: 1100, height: y + height };
-await page.screenshot({ path: join(folder, "page.png"), clip, fullPage: true });
 for (const [name, path] of Object.entries({
   overview: "/",
   service: "/ui/services/haproxy",
