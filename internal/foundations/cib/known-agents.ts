@@ -23,6 +23,8 @@ export interface KnownAgent {
   replicates?: true;
   /** It cannot replicate unless its instances are told of each other's promotions. */
   needsNotify?: true;
+  /** Its authors rule out a monitor. */
+  unmonitored?: true;
   /** How it shows whether a replica is in sync; `reports/forecast/replication.ts` has the readers. */
   showsSync?:
     | "drbd"
@@ -63,10 +65,12 @@ export const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
 const STORAGE = { data: "storage" } as const;
 const DATABASE = { data: "database" } as const;
 const REPLICATING = { ...DATABASE, replicates: true } as const;
+/** On Red Hat, the PostgreSQL project's packages have a unit for each major version. */
+const VERSIONED_UNITS = Array.from({ length: 14 }, (_, at) => `postgresql-${12 + at}`);
 const POSTGRESQL: KnownAgent = {
   ...DATABASE,
   port: { usual: 5432, parameter: "pgport" },
-  units: ["postgresql"],
+  units: ["postgresql", ...VERSIONED_UNITS],
   needsNotify: true,
 };
 const MYSQL_UNITS = ["mariadb", "mysql", "mysqld"];
@@ -205,6 +209,8 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
   "azure-events": { writes: { attribute: /^azure-events/, property: /^azure-events/ } },
   SAPHana: HANA,
   SAPHanaController: HANA,
+  // Its recovery would restart the SAP instance that follows it in the group.
+  SAPStartSrv: { unmonitored: true },
 
   VirtualDomain: {
     data: "other",

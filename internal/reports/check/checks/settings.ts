@@ -13,6 +13,7 @@ import { parseDurationMs, shell } from "../../../foundations/base/mod.ts";
 import {
   healthCheckOf,
   historiesOf,
+  knownAgent,
   likelyMistakes,
   statesOf,
 } from "../../../foundations/cib/mod.ts";
@@ -301,8 +302,12 @@ function stopTimeoutMs(working: WorkingSet, { resource }: Primitive): number {
   return Number(actionMeta(working, resource, null, "stop", 0, op).get("timeout"));
 }
 
+/** A disabled monitor shows the intention to have none, also if it has no interval. */
 function lacksMonitor(primitive: Primitive): boolean {
-  return primitive.wanted && monitorRoles(primitive).length === 0;
+  const isIntended =
+    knownAgent(primitive.agent).unmonitored ||
+    configuredOps(primitive.resource).some(({ name, enabled }) => name === "monitor" && !enabled);
+  return primitive.wanted && !isIntended && monitorRoles(primitive).length === 0;
 }
 
 /** A monitor that is disabled counts: the overview reports that. */

@@ -79,6 +79,12 @@ test.each<[string, string, Record<string, string>, string[]]>([
     ["enabled-at-boot: systemctl disable mariadb.service"],
   ],
   [
+    "the unit of the PostgreSQL project's package is enabled",
+    typed("db", "pgsql"),
+    { ...boot("postgresql-17.service"), "postgresql-17.service": "UnitFileState=enabled" },
+    ["enabled-at-boot: systemctl disable postgresql-17.service"],
+  ],
+  [
     "its socket is enabled",
     unit("docker"),
     {
