@@ -61,14 +61,16 @@ const DPKG: Manager = {
   },
 };
 
-const RPM: Manager = {
+export const RPM: Manager = {
   async owners(paths) {
     const ownerOf = async (path: string): Promise<[string, string][]> =>
       pairs(
         await lines(["rpm", "-qf", `--qf=%{NAME} ${path.replaceAll("%", "%%")}\n`, "--", path]),
         /^(?<value>\S+) (?<key>\/.*)$/,
       );
-    return new Map((await Promise.all(paths.map(ownerOf))).flat());
+    // "file /x is not owned by any package" has the same form, and there is a package called "file".
+    const owners = (await Promise.all(paths.map(ownerOf))).flat();
+    return new Map(owners.filter(([path]) => paths.includes(path)));
   },
   sources: async () =>
     new Map(
@@ -88,9 +90,12 @@ function ownManager(): Manager | null {
 }
 
 /** By path, without those that belong to no package. Throws if the package manager fails. */
-export async function packagesOf(wanted: readonly string[]): Promise<Map<string, Package>> {
+export async function packagesOf(
+  wanted: readonly string[],
+  given?: Manager,
+): Promise<Map<string, Package>> {
   const paths = [...new Set(wanted)].filter((path) => existsSync(path));
-  const manager = paths.length === 0 ? null : ownManager();
+  const manager = paths.length === 0 ? null : (given ?? ownManager());
   const owners = await manager?.owners(paths);
   const found = new Map<string, Package>();
   if (!manager || !owners?.size) return found;
