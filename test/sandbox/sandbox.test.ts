@@ -44,6 +44,28 @@ test.skipIf(!isRoot).each(["..", ".", "sandbox.json", "bin/pcs", "node1/run/must
   },
 );
 
+test.skipIf(!isRoot)(
+  "an agent may give its password file to its service's user, but no program, link or folder",
+  () => {
+    const outputWith = (
+      make: (path: string) => void,
+      folder = "run/resource-agents/postgresql-db",
+    ) => {
+      const sandbox = laidOut();
+      const path = join(sandbox.root("node1"), folder, "passfile");
+      mkdirSync(join(path, ".."), { recursive: true });
+      make(path);
+      lchownSync(path, STRANGER, STRANGER);
+      return sandbox.exec("node1", "pcs").output;
+    };
+    const file = (mode: number) => (path: string) => writeFileSync(path, "", { mode });
+    expect(outputWith(file(0o600))).toBe("ran\n");
+    expect(outputWith(file(0o600), "run/muster")).toContain("another user");
+    for (const make of [file(0o700), mkdirSync, (path: string) => symlinkSync("/", path)])
+      expect(outputWith(make)).toContain("another user");
+  },
+);
+
 test.skipIf(!isRoot)("another user's link to a sandbox of ours", () => {
   const link = join(scratch, "link");
   symlinkSync(laidOut().dir, link);

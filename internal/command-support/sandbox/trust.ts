@@ -5,6 +5,7 @@ import { clusterOwner } from "../../host/os/mod.ts";
 
 const GROUP_OR_OTHERS = { write: 0o022, enter: 0o011 };
 const OTHERS_WRITE = 0o002;
+const EXECUTABLE = 0o111;
 const STICKY = 0o1000;
 /** As the kernel's limit. */
 const MOST_LINKS = 40;
@@ -39,7 +40,8 @@ function within(dir: string, below: string, depth: number, reachable: boolean): 
     const [inner, path] = [join(below, name), join(dir, below, name)];
     const stats = statOf(path);
     if (stats === undefined) continue;
-    if (stats.uid !== me() && !givenToCluster(inner, stats)) return foreign(path, stats);
+    const isGiven = givenToCluster(inner, stats) || givenToService(inner, stats);
+    if (stats.uid !== me() && !isGiven) return foreign(path, stats);
     if (reachable && openToAll(stats)) return `other users can write to ${path}`;
     const why = stats.isDirectory() ? within(dir, inner, depth - 1, reachable) : null;
     if (why !== null) return why;
@@ -50,6 +52,12 @@ function within(dir: string, below: string, depth: number, reachable: boolean): 
 /** Root's daemons give their state to hacluster, in a sandbox as on a machine. */
 function givenToCluster(inner: string, stats: Stats): boolean {
   return me() === 0 && /^[^/]+\/(etc|var|run)\//.test(inner) && stats.uid === clusterOwner()?.uid;
+}
+
+/** PostgreSQL's agent gives its password file to the database's user. We neither run it nor read a pid from it. */
+function givenToService(inner: string, stats: Stats): boolean {
+  const isPlain = stats.isFile() && (stats.mode & EXECUTABLE) === 0;
+  return me() === 0 && isPlain && /^[^/]+\/run\/resource-agents\/[^/]+\/passfile$/.test(inner);
 }
 
 function openToAll(stats: Stats): boolean {
