@@ -2,7 +2,7 @@
 import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
 import { AgentStates, type Survey } from "../../reports/check/mod.ts";
-import type { Questions } from "../../reports/status/mod.ts";
+import { NODE_QUESTIONS, type Questions } from "../../reports/status/mod.ts";
 import { isUp, loadSandbox, nodeEnvironment, type Sandbox } from "../sandbox/mod.ts";
 import { nodeAccess } from "./nodes.ts";
 
@@ -14,22 +14,12 @@ export interface Silence {
   hasRefusedToken?: boolean;
 }
 
-const ROUTES = {
-  nodeReport: "remote/check_node",
-  agentStates: "remote/check_agents",
-  lastIncidents: "remote/last_incidents",
-  ownRecord: "remote/availability_record",
-  recentPart: "remote/recent_part",
-  syncSettings: "remote/sync_settings",
-  reload: "remote/reload_service",
-  serviceOutput: "remote/service_output",
-} as const;
 /** Their answers go into reports, whose reader this node has admitted. So a reader gets the same story as root. */
-const ASKED_AS_NODE: string[] = [ROUTES.ownRecord, ROUTES.recentPart];
+const ASKED_AS_NODE: (keyof Questions)[] = ["ownRecord", "recentPart"];
 /** A dry run waits this long for a node's word on its agents. */
 const AGENTS_MS = 5_000;
 
-export async function askNode<Name extends keyof typeof ROUTES>(
+export async function askNode<Name extends keyof typeof NODE_QUESTIONS>(
   node: string,
   name: Name,
   input: Questions[Name][0],
@@ -39,7 +29,7 @@ export async function askNode<Name extends keyof typeof ROUTES>(
   const sandbox = folder === undefined ? null : loadSandbox(folder);
   const question = JSON.stringify(input);
   const answer = await (sandbox === null
-    ? throughPcsd(node, ROUTES[name], question, timeoutMs)
+    ? throughPcsd(node, name, question, timeoutMs)
     : inSandbox(sandbox, node, name, question, timeoutMs));
   if (!answer.ok) return answer;
   try {
@@ -62,14 +52,14 @@ export async function askAgents(node: string, agents: string[]): Promise<AgentSt
 
 async function throughPcsd(
   node: string,
-  route: string,
+  name: keyof typeof NODE_QUESTIONS,
   question: string,
   timeoutMs: number,
 ): Promise<Result<string, Silence>> {
-  const access = nodeAccess(timeoutMs, ASKED_AS_NODE.includes(route));
+  const access = nodeAccess(timeoutMs, ASKED_AS_NODE.includes(name));
   const host = new Map(await access.known()).get(node);
   if (host === undefined) return err({ cause: "unauthorized", reason: "pcs has no token for it" });
-  const answer = await access.call(host, route, { question });
+  const answer = await access.call(host, `remote/${NODE_QUESTIONS[name].route}`, { question });
   if (answer.ok) return ok(answer.body);
   if (answer.layer === "unsupported")
     return err({ cause: "older", reason: "its pcsd does not know the request" });

@@ -2,7 +2,13 @@
 
 import { z } from "zod";
 import { Limits } from "../../foundations/base/mod.ts";
-import type { Availability, AvailabilityRequest, History, RecordRequest } from "./availability.ts";
+import { SignedRequest } from "../settings/mod.ts";
+import {
+  type Availability,
+  type AvailabilityRequest,
+  type History,
+  RecordRequest,
+} from "./availability.ts";
 import type {
   AgentDescription,
   Configuration,
@@ -10,7 +16,7 @@ import type {
   ParameterDescription,
 } from "./configuration.ts";
 import { Coded, Downtime, Moment, type Operation, type Overview } from "./model.ts";
-import type { MachineQuestion, PortQuestion } from "./setup-questions.ts";
+import { MachineQuestion, PortQuestion } from "./setup-questions.ts";
 
 const texts = z.array(z.string());
 export const Id = z.string().min(1).max(Limits.nameCharacters);
@@ -279,7 +285,30 @@ export interface PcsCall {
   hideSecrets?: boolean;
 }
 
-export interface Questions {
+/** What one node asks another, by its route below `/remote/` and the right that it needs. */
+export const NODE_QUESTIONS = {
+  agentStates: { route: "check_agents", right: "read", input: AgentsRequest },
+  serviceOutput: { route: "service_output", right: "write", input: OutputRequest },
+  reload: { route: "reload_service", right: "full", input: ReloadRequest },
+  ownRecord: { route: "availability_record", right: "full", input: RecordRequest },
+  recentPart: { route: "recent_part", right: "full", input: PartRequest },
+  nodeReport: { route: "check_node", right: "full", input: ReportRequest },
+  lastIncidents: { route: "last_incidents", right: "full", input: IncidentsRequest },
+  syncSettings: { route: "sync_settings", right: "superuser", input: SignedRequest },
+  initMachine: { route: "init_machine", right: "full", input: MachineQuestion },
+  initPorts: { route: "init_ports", right: "full", input: PortQuestion },
+  watchdogReport: { route: "watchdog_report", right: "full", input: z.object({}) },
+} as const;
+
+type NodeQuestions = {
+  -readonly [Name in keyof typeof NODE_QUESTIONS]: [
+    input: z.infer<(typeof NODE_QUESTIONS)[Name]["input"]>,
+    answer: object,
+  ];
+};
+
+/** A question to another node stands here again only to give its answer a type. */
+export interface Questions extends NodeQuestions {
   overview: [input: null, answer: Overview];
   cib: [input: null, answer: object];
   configuration: [input: string[], answer: object];
@@ -307,21 +336,13 @@ export interface Questions {
     answer: { reloaded: string[]; failure: string | null },
   ];
   serviceOutput: [input: OutputRequest, answer: ServiceOutput];
-  nodeReport: [input: z.infer<typeof ReportRequest>, answer: object];
-  syncSettings: [input: { request: string; proof: string }, answer: object];
-  lastIncidents: [input: z.infer<typeof IncidentsRequest>, answer: object];
-  agentStates: [input: z.infer<typeof AgentsRequest>, answer: object];
   /** The same as `recheck`, but only if the last result is outdated. */
   refreshCheck: [input: null, answer: boolean];
-  initMachine: [input: MachineQuestion, answer: object];
-  initPorts: [input: PortQuestion, answer: object];
-  watchdogReport: [input: object, answer: object];
   recheck: [input: null, answer: boolean];
   incident: [input: null, answer: string];
   availability: [input: AvailabilityRequest, answer: Availability];
   lanes: [input: AvailabilityRequest, answer: History];
   ownRecord: [input: RecordRequest, answer: string[]];
   keepRecord: [input: null, answer: boolean];
-  recentPart: [input: z.infer<typeof PartRequest>, answer: object];
   metrics: [input: null, answer: string];
 }

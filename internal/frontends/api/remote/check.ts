@@ -1,18 +1,7 @@
 /** What `muster check`, `muster logs`, `muster reload`, `muster sync`, `muster init`, the reports, the built-in alert and a dry run ask of another node. */
 
 import { z } from "zod";
-import { SignedRequest } from "../../../reports/settings/mod.ts";
-import {
-  AgentsRequest,
-  IncidentsRequest,
-  MachineQuestion,
-  OutputRequest,
-  PartRequest,
-  PortQuestion,
-  RecordRequest,
-  ReloadRequest,
-  ReportRequest,
-} from "../../../reports/status/mod.ts";
+import { NODE_QUESTIONS } from "../../../reports/status/mod.ts";
 import { json } from "../input.ts";
 import type { Right } from "../permissions.ts";
 import { Refusal, Route } from "../route.ts";
@@ -30,16 +19,9 @@ function question(name: string, right: Right, schema: z.ZodType): Route {
   });
 }
 
-export const checkCommands: Record<string, Route> = {
-  check_agents: question("agentStates", "read", AgentsRequest),
-  service_output: question("serviceOutput", "write", OutputRequest),
-  reload_service: question("reload", "full", ReloadRequest),
-  availability_record: question("ownRecord", "full", RecordRequest),
-  recent_part: question("recentPart", "full", PartRequest),
-  check_node: question("nodeReport", "full", ReportRequest),
-  last_incidents: question("lastIncidents", "full", IncidentsRequest),
-  sync_settings: question("syncSettings", "superuser", SignedRequest),
-  init_machine: question("initMachine", "full", MachineQuestion),
-  init_ports: question("initPorts", "full", PortQuestion),
-  watchdog_report: question("watchdogReport", "full", z.object({})),
-};
+export const checkCommands: Record<string, Route> = Object.fromEntries(
+  Object.entries(NODE_QUESTIONS).map(([name, { route, right, input }]) => [
+    route,
+    question(name, right, input),
+  ]),
+);
