@@ -45,7 +45,9 @@ await withCluster({ net: 144 }, async (cluster) => {
   pcs("alert create id=notify path=/bin/true");
   const resources = Object.keys(SERVICES).map((name, at) => {
     const agent = "ocf:pacemaker:Dummy";
-    const address = { agent, parameters: { ip: `192.0.2.${10 + at}` } };
+    // The address does not exist, so no node may try to reach it.
+    const meta = { "reach-port": "none" };
+    const address = { agent, parameters: { ip: `192.0.2.${10 + at}` }, meta };
     return [name, { group: { [`${name}-server`]: { agent }, [`${name}-address`]: address } }];
   });
   const location = Object.entries(SERVICES).map(([resource, [node]]) => ({
