@@ -31,6 +31,6 @@ test("bash completes muster's commands, their options, and an agent behind its c
     { "muster.bash": bashAsking("muster"), "pcs.bash": bashAsking("pcs") },
   );
   expect(said).toBe(
-    "drill\n--dry-run --fence --help --json --json-lines --prove-watchdog --quiet --wait --yes\nalerts\nDummy\nadd delete remove update\n\n",
+    "drill\n--dry-run --fence --help --json --json-lines --prove-watchdog --quiet --wait --yes\nalerts all\nDummy\nadd delete remove update\n\n",
   );
 }, 120_000);
