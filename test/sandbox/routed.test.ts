@@ -1,5 +1,6 @@
 /** The two agents for networks that ignore announcements, as `muster example` places them. */
 import { expect, test } from "bun:test";
+import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
@@ -28,7 +29,7 @@ const answers = () =>
 test(
   "the port answers while the service runs, and a provider that fails is named and stops nothing",
   () =>
-    withCluster({ net: 238 }, async (cluster) => {
+    withCluster({ net: 173 }, async (cluster) => {
       const run = (line: string) => cluster.exec("node1", ...line.split(" "));
       const program = join(cluster.root("node1"), "provider");
       const file = join(cluster.root("node1"), "web.yaml");
@@ -43,6 +44,7 @@ test(
       const idle = Array.from({ length: 300 }, () =>
         connect(PORT, "127.0.0.1").on("error", () => {}),
       );
+      await Promise.all(idle.map((socket) => once(socket, "connect")));
       expect(await answers()).toBe(200);
       for (const socket of idle) socket.destroy();
 

@@ -21,7 +21,7 @@ export const ENGLISH_REACH = {
   "provider-fails.next":
     "It is tried again by itself. Meanwhile, the provider may send clients to another node. Its output names the cause; the code 124 means that it has taken two minutes.",
   "fence-device-dies-with-node.text":
-    "If {nodes} fails together with its only fence device, nothing fails over",
+    "Nothing fails over if a node dies together with its only fence device: {nodes}",
   "fence-device-dies-with-node.effect":
     "A server's management board loses power with it, and a guest dies with its host. Nothing can then confirm that the node is off.",
   "fence-device-dies-with-node.next":

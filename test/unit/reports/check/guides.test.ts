@@ -51,12 +51,15 @@ constraints: {location: [{resource: web, node: far1, score: INFINITY}]}`,
     `resources: {${WEB}, ${FENCE}, vm1: {agent: "ocf:pacemaker:Dummy", meta: {remote-node: guest1}}}
 constraints: {location: [{resource: web, node: guest1, score: INFINITY}]}`,
   ],
-])("%s.md", async (_guide, text) => {
+])("%s.md", async (guide, text) => {
   const memory = new MemoryCluster(EMPTY_CIB.replace("</nodes>", '<node id="3" uname="node3"/>$&'));
   await memory.apply(INSTALL, { force: true });
   await memory.apply(text, { ...SECRETS, force: true });
   const cluster = clusterOf({ cib: startedCluster(memory.cib, TIME), conf: null, options: TIME });
   const { findings, failures } = checkFailures(cluster);
-  expect(judge(cluster.state, [...findings, ...checkCluster(cluster)]).findings).toEqual([]);
+  const found = judge(cluster.state, [...findings, ...checkCluster(cluster)]).findings;
+  // That example has only the servers' own management boards.
+  const expected = guide === "openstack" ? ["fence-device-dies-with-node"] : [];
+  expect<string[]>(found.map(({ kind }) => kind)).toEqual(expected);
   expect(failures.some(({ interrupted }) => interrupted.length > 0)).toBe(true);
 });
