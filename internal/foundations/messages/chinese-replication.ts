@@ -6,6 +6,13 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "只要没有磁盘已满或链路过慢之类的阻碍，备库会自行追上。在此之前，计划内的操作会等待。",
   "replica.next-broken":
     "请排除原因。如果数据已损坏，'pcs node attribute {node} {order}' 会将其移到一旁并重新复制。",
+  "redis-promotes-stale.text": "集群重启后，{id} 不会等待它的上一个主库",
+  "redis-promotes-stale.effect": "断电后，曾经关机的副本可能被提升，随后清空其他较新的副本。",
+  "redis-promotes-stale.next":
+    "请设置 wait_last_known_master。这会重启 Redis；此后若发生断电，必须等上一个主库恢复。",
+  "redis-restarts-in-place.text": "{id} 的主库崩溃后会在同一节点上重启",
+  "redis-restarts-in-place.effect": "它会带着最后保存的数据恢复，而副本会丢弃各自较新的数据。",
+  "redis-restarts-in-place.next": "请让副本在第一次故障时就接管。",
   "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
   "commits-wait.next":
     "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。如果设置了 synchronous=when-possible，所有失联节点都被隔离后，写入也会继续。",

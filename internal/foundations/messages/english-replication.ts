@@ -5,6 +5,16 @@ export const ENGLISH_REPLICATION = {
     "The standby catches up by itself unless something hinders it, such as a full disk or a slow link. Planned work waits until then.",
   "replica.next-broken":
     "Repair the cause. If the data are damaged, 'pcs node attribute {node} {order}' sets them aside and makes a new copy.",
+  "redis-promotes-stale.text":
+    "{id} does not wait for its last primary after a restart of the cluster",
+  "redis-promotes-stale.effect":
+    "After a power cut, a replica that had been off can be promoted, and then wipes the newer copies.",
+  "redis-promotes-stale.next":
+    "Set wait_last_known_master. That restarts Redis, and the last primary then has to return after a power cut.",
+  "redis-restarts-in-place.text": "A primary of {id} that crashes is restarted on the same node",
+  "redis-restarts-in-place.effect":
+    "It returns with what it had last stored, and the replicas drop their newer data.",
+  "redis-restarts-in-place.next": "Let a replica take over at the first failure.",
   "commits-wait.text": "{subject} takes no writes, because no standby is connected",
   "commits-wait.next":
     "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port. With synchronous=when-possible, they also go on once every lost node has been fenced.",

@@ -107,7 +107,10 @@ resources:
     clone:
       redis:
         agent: ocf:heartbeat:redis
-        meta: {failure-timeout: 10min}
+        # After a power cut, a replica that had been off must not be promoted, or it would wipe the others.
+        parameters: {wait_last_known_master: true}
+        # A primary that was killed gives way to a replica, instead of returning with an old snapshot.
+        meta: {failure-timeout: 10min, migration-threshold: 1}
         operations:
           - {name: monitor, interval: 5s, timeout: 60s, role: Promoted}
           - {name: monitor, interval: 20s, timeout: 60s, role: Unpromoted}

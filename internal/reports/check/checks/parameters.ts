@@ -6,6 +6,7 @@ import {
   isBoardAgent,
   portOf,
 } from "../../../engine/fencer/mod.ts";
+import { isTrue } from "../../../foundations/base/mod.ts";
 import { claimOf, isAnnouncedBy, knownAgent } from "../../../foundations/cib/mod.ts";
 import { nameList, say } from "../../../foundations/messages/mod.ts";
 import { type Cluster, idsOf, namesOf } from "../cluster.ts";
@@ -144,6 +145,36 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
         })),
   },
   {
+    id: "redis-promotes-stale",
+    title: "a replicated Redis without `wait_last_known_master`",
+    basis: "computed",
+    severity: "warning",
+    find: ({ primitives }) =>
+      replicatedRedis(primitives)
+        .filter((each) => !isTrue(parametersOf(each)["wait_last_known_master"] ?? null))
+        .map(({ id }) => ({
+          subject: id,
+          resources: [id],
+          text: say("redis-promotes-stale.text", { id }),
+          command: ["resource", "update", id, "wait_last_known_master=true"],
+        })),
+  },
+  {
+    id: "redis-restarts-in-place",
+    title: "a replicated Redis without `migration-threshold=1`",
+    basis: "computed",
+    severity: "warning",
+    find: ({ primitives }) =>
+      replicatedRedis(primitives)
+        .filter(({ resource }) => resource.meta.get("migration-threshold") !== "1")
+        .map(({ id }) => ({
+          subject: id,
+          resources: [id],
+          text: say("redis-restarts-in-place.text", { id }),
+          command: ["resource", "meta", id, "migration-threshold=1", "failure-timeout=10min"],
+        })),
+  },
+  {
     id: "node-list-differs",
     title: "a database whose list of nodes lacks one on which it may run",
     basis: "guessed",
@@ -203,5 +234,12 @@ function isForOneNode(primitive: Primitive): boolean {
     LOCAL_FILE_SYSTEM.test(fstype) &&
     !/\b(ro|bind)\b/.test(options) &&
     !("force_clones" in parametersOf(primitive))
+  );
+}
+
+function replicatedRedis(primitives: readonly Primitive[]): Primitive[] {
+  return primitives.filter(
+    ({ wanted, agent, resource }) =>
+      wanted && agent === "ocf:heartbeat:redis" && resource.top().promotable,
   );
 }

@@ -227,6 +227,7 @@ export function settings(digests: Record<string, string>, rest = {}, atMs = 1) {
 const mount = typed("fs", "Filesystem", "device=/dev/sdb directory=/data fstype=xfs");
 const database = typed("db", "mysql", "datadir=/data/db config=/etc/my.cnf");
 const drbd = promotable(promotableService("web").replace('type="svc"', 'type="drbd"'));
+const redis = drbd.replace('provider="test" type="drbd"', 'provider="heartbeat" type="redis"');
 const order = (first: string, later: string) =>
   `<rsc_order id="o" first="${first}" then="${later}"/>`;
 const clone = (id: string, inner = service(id)) => `<clone id="${id}-clone">${inner}</clone>`;
@@ -327,6 +328,8 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     { resources: mount + typed("other", "Filesystem", "device=/dev/sdb directory=/other") },
   ],
   ["clone-not-shareable", { resources: clone("fs", mount) }],
+  ["redis-promotes-stale", { resources: redis }, "wait_last_known_master=true"],
+  ["redis-restarts-in-place", { resources: redis }, "migration-threshold=1"],
   ["no-notify", { resources: drbd }, "notify=true"],
   [
     "node-list-differs",
