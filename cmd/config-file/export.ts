@@ -17,6 +17,10 @@ const OPTIONS = {
     description:
       "also standby, maintenance, moves, bans, disabled resources, and what agents wrote",
   },
+  short: {
+    type: "boolean",
+    description: "write each service that is as its example makes it under 'services:'",
+  },
   ...JSON_OPTION,
   schema: { type: "boolean", description: "print the JSON Schema of the format, for editors" },
 } as const;
@@ -49,7 +53,7 @@ async function printCluster(args: Given<typeof OPTIONS>): Promise<number> {
     return 0;
   }
   const env = makeEnvironment();
-  const exported = await exportCluster(env, args["with-state"] === true);
+  const exported = await exportCluster(env, args["with-state"] === true, args.short === true);
   if (!exported.ok) {
     complain(...exported.error.map((why) => `muster export: ${why}`));
     return 1;

@@ -99,8 +99,8 @@ export class MemoryCluster {
     return printXml(this.cib.first("configuration")!);
   }
 
-  async export(withState = false) {
-    const exported = await exportCluster(this.env, withState);
+  async export(withState = false, isShort = false) {
+    const exported = await exportCluster(this.env, withState, isShort);
     if (!exported.ok) throw new Error(exported.error.join("\n"));
     return exported.value;
   }

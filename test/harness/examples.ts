@@ -1,12 +1,7 @@
 /** Paper clusters of three nodes that run the examples' services. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  readWishes,
-  routed,
-  serviceExample,
-  withStandIns,
-} from "../../internal/administration/config-file/mod.ts";
+import { exampleFor } from "../../internal/administration/config-file/mod.ts";
 import type { Element } from "../../internal/foundations/xml/mod.ts";
 import { startedCluster } from "../../internal/reports/check/mod.ts";
 import { EMPTY_CIB, MemoryCluster } from "./config-file.ts";
@@ -20,12 +15,9 @@ resources: {fence: {agent: "stonith:fence_sandbox", parameters: {pcmk_host_list:
 /** The file that `muster example service` prints for these words. */
 export function serviceFile(line: string): string {
   const words = new Map(line.split(" ").map((word) => word.split("=") as [string, string]));
-  const wishes = readWishes(words);
-  if (!wishes.ok) throw new Error(wishes.error);
-  const built = serviceExample(words, withStandIns(wishes.value), SITE);
-  const file = built.ok ? routed(built.value.text, wishes.value) : built;
+  const file = exampleFor("service", words, SITE);
   if (!file.ok) throw new Error(file.error);
-  return file.value;
+  return file.value.text;
 }
 
 export function shippedFile(name: string): string {

@@ -3,8 +3,9 @@ import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { whyInvalid } from "../../foundations/cib/mod.ts";
 import { type Element, parseXml } from "../../foundations/xml/mod.ts";
 import type { PcsEnvironment } from "../pcs/mod.ts";
-import { type Exported, exportConfiguration } from "./export.ts";
+import { type Exported, exportConfiguration, printSections } from "./export.ts";
 import { agentNames, secretTest } from "./plan/agents.ts";
+import { inShortForm } from "./short/export.ts";
 
 /** The CIB, with the attributes of its root. */
 export async function readCib(env: PcsEnvironment): Promise<Result<Element>> {
@@ -39,12 +40,15 @@ const INCOMPLETE =
 export async function exportCluster(
   env: PcsEnvironment,
   withState: boolean,
+  isShort = false,
 ): Promise<Result<Exported & { text: string }, string[]>> {
   const cib = await readCib(env);
   if (!cib.ok) return err([cib.error]);
   const isSecret = await secretTest(env.agents, agentNames(cib.value));
   const exported = exportConfiguration(cib.value, { withState, isSecret });
   if (!exported.ok) return err(exported.error.map((why) => `cannot export ${why}`));
-  if (!(await env.cib.hidesConfiguration?.())) return exported;
-  return ok({ ...exported.value, text: `${INCOMPLETE}\n${exported.value.text}` });
+  const data = isShort ? await inShortForm(env, cib.value, exported.value.data, isSecret) : null;
+  const file = data ? { ...exported.value, data, text: printSections(data) } : exported.value;
+  if (!(await env.cib.hidesConfiguration?.())) return ok(file);
+  return ok({ ...file, text: `${INCOMPLETE}\n${file.text}` });
 }

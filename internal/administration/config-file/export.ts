@@ -67,6 +67,11 @@ export function readConfiguration(cib: Element, { withState, isSecret }: ExportO
   return { data, secrets, leftOut, refusals };
 }
 
+export function printSections(data: Mapping): string {
+  const sections = entriesOf(data).map(([key, section]) => printYaml({ [key]: section }));
+  return sections.join("\n") || "resources: {}\n";
+}
+
 /** The error lists what the file cannot express: an export is complete, or there is none. */
 export function exportConfiguration(
   cib: Element,
@@ -76,8 +81,7 @@ export function exportConfiguration(
   if (!upgraded.ok) return err([upgraded.error.message]);
   const exported = readConfiguration(upgraded.value, options);
   if (exported.refusals.length > 0) return err(exported.refusals);
-  const sections = entriesOf(exported.data).map(([key, section]) => printYaml({ [key]: section }));
-  const text = sections.join("\n") || "resources: {}\n";
+  const text = printSections(exported.data);
   // The CIB's schema allows values that the file's does not, such as a timeout of '3 days'.
   const loaded = loadFile(text);
   if (!loaded.ok) return err(loaded.error.map(({ key, message }) => `${key}: ${message}`));

@@ -17,12 +17,14 @@ export {
 export { unfencedNodes } from "./plan/protection.ts";
 export { messageText, planText } from "./plan/text.ts";
 export { type Failure, OUTDATED } from "./plan/write.ts";
+export { EXAMPLES, exampleFor, siteOf, wordsOf } from "./service/catalog.ts";
 export {
   haproxyExample,
   NFS_SAMPLES,
   nfsExample,
   serviceExample,
 } from "./service/examples.ts";
-export { routed, withStandIns } from "./service/routed.ts";
 export { DATA_WORDS } from "./service/storage.ts";
 export { listOf, readWishes } from "./service/wishes.ts";
+export { WORDS } from "./service/words.ts";
+export { shortExample } from "./short/example.ts";

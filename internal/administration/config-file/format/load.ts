@@ -32,11 +32,16 @@ export function loadFile(text: string): Result<LoadedFile, Message[]> {
     const message = "the file holds no configuration; 'muster export' prints one to start from";
     return err([locate({ severity: "error", path: [], message })]);
   }
-  const checked = ConfigFile.safeParse(withEmptySections(data), {
-    error: (issue) =>
-      issue.code === "invalid_type" ? wrongType(issue.expected, issue.input) : undefined,
-    reportInput: true,
-  });
+  // Whoever lists only services does not mean --prune to delete the fencing and the alerts.
+  const scope = Object.keys(data).join() === "services" && { scope: "services" };
+  const checked = ConfigFile.safeParse(
+    { ...scope, ...withEmptySections(data) },
+    {
+      error: (issue) =>
+        issue.code === "invalid_type" ? wrongType(issue.expected, issue.input) : undefined,
+      reportInput: true,
+    },
+  );
   if (checked.success) return ok({ data: checked.data as Mapping, locate });
   const messages = checked.error.issues.flatMap((issue) => remarksOf(issue, [])).map(locate);
   return err(messages.sort((a, b) => (a.line ?? 0) - (b.line ?? 0)));

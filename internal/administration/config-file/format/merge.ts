@@ -16,12 +16,13 @@ export interface FileText {
   text: string;
 }
 
-interface Merged extends LoadedFile {
+export interface Merged extends LoadedFile {
+  warnings: Message[];
   /** The name of the file that a mapping stands in. */
   fileOf(mapping: Mapping): string;
 }
 
-type NamedFile = LoadedFile & { name: string };
+export type NamedFile = LoadedFile & { name: string; warnings?: Message[] };
 
 /** How many keys lead to an entry that one file gives whole, where that is not two. */
 const ENTRY_DEPTHS: Readonly<Record<string, number>> = { nodes: 4, acls: 3 };
@@ -29,23 +30,30 @@ const ENTRY_DEPTHS: Readonly<Record<string, number>> = { nodes: 4, acls: 3 };
 const LISTS = ["constraints", "fencing-levels"];
 
 export function loadFiles(texts: readonly FileText[]): Result<Merged, Message[]> {
-  const merger = new Merger();
+  const files: NamedFile[] = [];
   for (const { name, text } of texts) {
     const named = (message: Message): Message =>
       texts.length > 1 ? { ...message, file: name } : message;
     const loaded = loadFile(text);
     if (!loaded.ok) return err(loaded.error.map(named));
-    merger.add({
+    files.push({
       name,
       data: loaded.value.data,
       locate: (remark) => named(loaded.value.locate(remark)),
     });
   }
+  return mergeFiles(files);
+}
+
+export function mergeFiles(files: readonly NamedFile[]): Result<Merged, Message[]> {
+  const merger = new Merger();
+  for (const file of files) merger.add(file);
   return merger.conflicts.length > 0 ? err(merger.conflicts) : ok(merger.result());
 }
 
 class Merger {
   readonly conflicts: Message[] = [];
+  readonly #warnings: Message[] = [];
   readonly #data: Mapping = {};
   /** By a path of the merged data: where that part comes from. */
   readonly #origins = new Map<string, { file: NamedFile; path: Path }>();
@@ -53,6 +61,7 @@ class Merger {
 
   add(file: NamedFile): void {
     this.#own(file.data, file.name);
+    this.#warnings.push(...(file.warnings ?? []));
     const { scope = "cluster", ...sections } = file.data;
     // If one file describes the whole cluster, so do all of them together.
     if (this.#data["scope"] !== "cluster") this.#data["scope"] = scope;
@@ -62,6 +71,7 @@ class Merger {
   result(): Merged {
     return {
       data: this.#data,
+      warnings: this.#warnings,
       fileOf: (mapping) => this.#owners.get(mapping) ?? "",
       locate: (remark) => {
         const { severity, message, path } = remark;

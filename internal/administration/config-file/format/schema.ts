@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { OWN_META } from "../../../foundations/cib/mod.ts";
 import { type AllowedExpressions, ON_FAIL } from "../../pcs/mod.ts";
+import { KINDS as SERVICE_KINDS, takesList, WORDS, type Word } from "../service/words.ts";
 import { Agent, Count, entry, Flag, Id, oneOf, rule, Score, Text, Time, Value } from "./values.ts";
 
 const Role = oneOf("Started", "Stopped", "Promoted", "Unpromoted", "Master", "Slave");
@@ -298,10 +299,25 @@ const Permission = entry({
 
 const Account = entry({ name: Text, roles: z.array(Text) }).partial();
 
+const ShortService = entry({
+  kind: oneOf(...Object.keys(SERVICE_KINDS)).describe(
+    "Default: service, which runs your own systemd units",
+  ),
+  ...Object.fromEntries(
+    Object.entries(WORDS).map(([word, [form, about]]) => [
+      word,
+      (takesList(word as Word) ? z.union([Text.min(1), Names]) : Text.min(1)).describe(
+        `${about}: ${form}`,
+      ),
+    ]),
+  ),
+}).partial();
+
 export const ConfigFile = entry({
   scope: oneOf("cluster", "services").describe(
     "With 'services', --prune deletes only services, with their constraints, tags and templates",
   ),
+  services: z.record(Id, ShortService).describe("Services in the short form, by name"),
   properties: Settings.describe("Cluster properties: see 'pcs property describe'"),
   "resource-defaults": settings("ResourceDefaults", { resource: true }, MetaPairs),
   "operation-defaults": settings("OperationDefaults", {

@@ -22,6 +22,7 @@ import { MASK } from "../mapping/attributes.ts";
 import type { Change, Draft } from "../mapping/place.ts";
 import { resourceKey } from "../mapping/resources.ts";
 import type { SecretSource } from "../secrets.ts";
+import { expandServices } from "../short/expand.ts";
 import { addAgentDefaults, agentNames, loadAgents, secretTest } from "./agents.ts";
 import { type LiftedBan, liftedBans } from "./bans.ts";
 import { carryOut, mustStopFirst, type Prepared } from "./carry-out.ts";
@@ -82,7 +83,9 @@ export async function planFile(
   const upgraded = upgradeCib(stored);
   if (!upgraded.ok) return failure(upgraded.error.message);
   const before = upgraded.value;
-  const { data, locate, fileOf } = file.value;
+  const expanded = expandServices(file.value, before);
+  if (!expanded.ok) return expanded;
+  const { data, locate, fileOf, warnings } = expanded.value;
   const names = agentNames(before, data);
   const [agents, isSecret] = await Promise.all([
     loadAgents(env.agents, names),
@@ -98,7 +101,9 @@ export async function planFile(
   await checkSettings(quietContext(env), draft, options.force);
   await checkResources(draft.base, draft, agents, env.agents, options);
   if (!hasErrors()) checkResult(draft.base, draft, localNow(env));
-  const messages = shortList(draft.remarks.map(locate).map((each) => masked(each, draft)));
+  const messages = shortList(
+    [...draft.remarks.map(locate), ...warnings].map((each) => masked(each, draft)),
+  );
   if (hasErrors()) return err(messages);
   const prepared = { stored, draft, draftFor };
   const { forecast, unknowns, refusal } = await tryOut(env, prepared, before, options.force);

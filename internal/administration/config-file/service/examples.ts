@@ -89,7 +89,7 @@ export function serviceExample(words: Words, wishes: Wishes, site: ExampleSite):
 }
 
 /** An id has fewer characters than a unit's name, and begins with a letter. */
-function idsOf(units: string[]): string[] {
+export function idsOf(units: string[]): string[] {
   const idOf = (name: string): string => name.replace(/[^\w.-]/g, "-").replace(/^(?![a-z_])/i, "_");
   const stems = units.map((name) =>
     idOf(name.replace(/\.(service|timer|socket|path|target)$/, "")),
