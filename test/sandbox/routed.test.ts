@@ -29,7 +29,7 @@ const answers = () =>
 test(
   "the port answers while the service runs, and a provider that fails is named and stops nothing",
   () =>
-    withCluster({ net: 173 }, async (cluster) => {
+    withCluster({ net: 179 }, async (cluster) => {
       const run = (line: string) => cluster.exec("node1", ...line.split(" "));
       const program = join(cluster.root("node1"), "provider");
       const file = join(cluster.root("node1"), "web.yaml");

@@ -221,6 +221,8 @@ Lustre's object servers in two pairs, after its wiki:
 
 OpenStack's controllers, after its guide to high availability:
   size: 3
+  # With that guide's settings, Redis can wipe its own data.
+  warnings: ["redis-promotes-stale:redis", "redis-restarts-in-place:redis"]
   resources:
     ip: *ip
     haproxy-clone: {clone: {haproxy: {agent: "systemd:haproxy"}}}
