@@ -30,14 +30,21 @@ async function endsInOrder(db: Instance, patienceMs: number): Promise<boolean> {
   return false;
 }
 
+/** A sender whose socket is full blocks again on its last message, and ends only at the second signal. */
+async function endConsumers(db: Instance): Promise<void> {
+  const consumers = db.notes.get("consumers") ?? [];
+  for (const waitMs of consumers.length > 0 ? [CONSUMER_MS, 500, 500] : []) {
+    if (await until(db, () => !isRunning(db), waitMs)) return;
+    db.server.endChildren(consumers);
+  }
+}
+
 /** In order if the server reacts, needs no longer than `patienceMs`, and the node has quorum. Otherwise by force. */
 export async function stopServer(db: Instance, patienceMs: number): Promise<void> {
   const { server, notes } = db;
   if (isRunning(db)) {
     server.signal("stop");
-    const consumers = notes.get("consumers") ?? [];
-    if (consumers.length > 0 && !(await until(db, () => !isRunning(db), CONSUMER_MS)))
-      server.endChildren(consumers);
+    await endConsumers(db);
     // Where no commit waits for a standby, only an orderly stop hands the last ones on.
     const isHurried = notes.get("hangs") && db.synchronous !== "never";
     if (!(await endsInOrder(db, isHurried ? HUNG_MS : patienceMs))) server.signal("abort");

@@ -36,7 +36,7 @@ test.each([
 
 test.each([
   ["confirms the last changes is left alone", 1_000, ["stop"]],
-  ["never confirms them is ended after a while", Infinity, ["stop", "end 2"]],
+  ["has stalled is ended after a while, by a second signal", Infinity, ["stop", "end 2", "end 2"]],
 ])("a logical consumer that %s", async (_, confirmsAtMs, expected) => {
   let [nowMs, endsAtMs] = [0, confirmsAtMs];
   const done: string[] = [];
@@ -55,7 +55,7 @@ test.each([
         signal: (what: string) => done.push(what),
         endChildren: (pids: number[]) => {
           done.push(`end ${pids}`);
-          endsAtMs = nowMs;
+          if (done.length > 2) endsAtMs = nowMs;
         },
         kill: () => false,
       },
