@@ -67,5 +67,6 @@ function isFailing({ facts, time }: Snapshot, service: Service): boolean {
   const isRecent = facts.failures.some(
     ({ resource, at }) => service.programs.includes(resource) && time.nowMs - at < FAILING_MS,
   );
-  return state === "down" || isRecent;
+  // A service is also down while its address is not reached, which no restart would change.
+  return programs.some(({ serving }) => !serving) || isRecent;
 }

@@ -89,7 +89,18 @@ export const CONFIG_TESTS = {
       file,
     ],
   },
-  kea: { fileOptions: ["-c"], files: [], argv: (file, unit) => [unit.program, "-t", file] },
+  // Debian's AppArmor profile lets only the folder's owner read it, and not root.
+  kea: {
+    fileOptions: ["-c"],
+    files: [],
+    argv: (file, unit) => [
+      "sh",
+      "-c",
+      'exec runuser -u "$(stat -c %U "$(dirname "$1")")" -- "$0" -t "$1"',
+      unit.program,
+      file,
+    ],
+  },
   freeradius: {
     fileOptions: [],
     files: ["/etc/freeradius/3.0/radiusd.conf", "/etc/raddb/radiusd.conf"],

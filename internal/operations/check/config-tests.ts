@@ -41,7 +41,7 @@ export async function testConfigs(
     const result = await run({ argv, env, timeoutMs });
     const lines = `${result.stderr}\n${result.stdout}`.split("\n").filter((line) => line.trim());
     // The first complaint names the line. The last only sums up.
-    const named = lines.filter((line) => /ALERT|error|emerg|fail\w*:/i.test(line));
+    const named = complaintsIn(lines);
     // nginx begins with the date.
     const stderr =
       named[0]?.replace(/^\d{4}\/\d\d\/\d\d /, "") ?? (result.stderr.trim() || result.stdout);
@@ -56,6 +56,14 @@ export async function testConfigs(
     ];
   });
   return (await Promise.all(results)).flat();
+}
+
+/** Apache names the place in one line, which ends with a colon, and the fault in the next. */
+export function complaintsIn(lines: readonly string[]): string[] {
+  return lines.flatMap((line, at) => {
+    if (!/ALERT|error|emerg|fail\w*:/i.test(line)) return [];
+    return line.endsWith(":") ? `${line} ${lines[at + 1] ?? ""}` : line;
+  });
 }
 
 async function commandOf(test: SettingsTest): Promise<Command | null> {

@@ -17,8 +17,17 @@ export interface Summary {
 }
 
 export function exactDigest(content: Buffer | string): string {
-  const own = typeof content === "string" ? content : withoutAgentsLine(content);
+  const own = typeof content === "string" ? content : writtenByHand(content);
   return createHash("sha256").update(own).digest("hex");
+}
+
+/** Since version 5, certbot's timer notes on each node when it will next ask the authority. */
+function writtenByHand(bytes: Buffer): Buffer {
+  if (!bytes.includes("\n[acme_renewal_info]\n")) return withoutAgentsLine(bytes);
+  const text = bytes
+    .toString("latin1")
+    .replace(/\n+\[acme_renewal_info\]\n(ari_retry_after = .*\n)?/, "\n");
+  return Buffer.from(text, "latin1");
 }
 
 /** The PostgreSQL agent writes it on whichever node is the primary, so it is no edit and no difference. */
@@ -46,7 +55,7 @@ export function identityPattern(words: readonly string[]): RegExp {
 
 /** Without the lines that say nothing to the program. */
 export function settingLines(bytes: Buffer): string {
-  const lines = withoutAgentsLine(bytes).toString("latin1").split("\n");
+  const lines = writtenByHand(bytes).toString("latin1").split("\n");
   return lines.filter((line) => !/^\s*(#|$)/.test(line)).join("\n");
 }
 

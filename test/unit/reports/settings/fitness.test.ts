@@ -1,10 +1,13 @@
 /** What shows that a node can run its settings: links that lead somewhere, rights, tests and starts. */
+
 import { expect, test } from "bun:test";
 import * as fs from "node:fs";
 import { knownUnit } from "../../../../internal/foundations/cib/mod.ts";
 import type { StoredEvent } from "../../../../internal/foundations/events/mod.ts";
 import { setAttributes, withDescriptor } from "../../../../internal/host/files/mod.ts";
+import { complaintsIn } from "../../../../internal/operations/check/config-tests.ts";
 import { aclAt, aclAttributes } from "../../../../internal/operations/sync/acl.ts";
+import { summaryOf } from "../../../../internal/reports/settings/content.ts";
 import { fitnessOf, lastStarts, unitCommandOf } from "../../../../internal/reports/settings/mod.ts";
 import { scratch } from "../../../harness/scratch.ts";
 import { pair } from "./machines.ts";
@@ -125,4 +128,23 @@ Environment=CONFIG=/etc/h.cfg CFGDIR=/etc/conf.d "OPTIONS=-L b"`;
   const { configTest, syncTest } = knownUnit(name);
   const { argv, fileOptions, files } = (configTest ?? syncTest)!;
   expect(argv(unit.value(...fileOptions) ?? files[0]!, unit, {}).join(" ")).toBe(expected);
+});
+
+test("Apache's complaint has the path from its second line", () => {
+  const lines = [
+    "AH00526: Syntax error on line 4 of /etc/a.conf:",
+    "DocumentRoot '/srv/html' is not a directory",
+  ];
+  expect(complaintsIn(lines)).toEqual([lines.join(" ")]);
+});
+
+test("what certbot's timer notes in a renewal file is no edit", () => {
+  const plain = "[renewalparams]\nauthenticator = webroot\n";
+  const noted = (time: string) => `${plain}\n[acme_renewal_info]\nari_retry_after = ${time}\n`;
+  const [first, ...others] = [
+    plain,
+    noted("2027-01-04T10:00:00"),
+    noted("2027-01-05T09:00:00"),
+  ].map((text) => summaryOf(Buffer.from(text), /(?!)/g));
+  expect(others).toEqual([first!, first!]);
 });
