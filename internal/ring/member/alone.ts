@@ -37,7 +37,11 @@ export class Alone {
 
   /** `done` is told why this node does not go on alone, or null once it does. */
   begin(done: (refusal: string | null) => void): void {
-    if (this.#state === "recorded") return done(null);
+    if (this.#state === "recorded") {
+      // A person who says it again need not wait for the end of the listening.
+      if (!this.isInEffect) this.tick();
+      return done(null);
+    }
     if (this.#state !== "none" || this.#hearsOthers)
       return done("another node or the arbitrator answers");
     this.#state = "recording";

@@ -65,6 +65,15 @@ describe.each([2, 3, 5])("the last of %d nodes", (nodes) => {
   });
 });
 
+test("the command, given again after a boot, ends the listening", () => {
+  const { cluster, last, serves, goOn, reboot } = siteOf(3);
+  goOn();
+  reboot();
+  cluster.run(10_000);
+  goOnAlone(cluster, last, () => true);
+  expect(serves(30_000)).toBe(true);
+});
+
 test("step 1: one of two survivors writes no record", () => {
   const { site, cluster, last, isRecorded } = siteOf(5);
   site.strike("power-off node3 node4 node5");
