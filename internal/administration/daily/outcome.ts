@@ -107,7 +107,7 @@ export function judge(
 function unreached(before: Snapshot, now: Snapshot, { touched }: Preview): Sentence[] {
   return now.facts.resources.flatMap(({ id, reach }): Sentence[] => {
     const earlier = before.facts.resources.find((each) => each.id === id)?.reach;
-    if (!touched.includes(id) || !reach || !isUnreached(reach) || !earlier || isUnreached(earlier))
+    if (!touched.includes(id) || !reach || !isUnreached(reach) || earlier?.state !== "reached")
       return [];
     const name = now.facts.services.find(({ resources }) => resources.includes(id))?.name ?? id;
     const back = shell`muster move ${name} ${earlier.node}`;

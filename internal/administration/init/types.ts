@@ -29,7 +29,7 @@ export interface Wishes {
   /** With a third machine, a cluster for services without data fences by watchdog, and gives a silent node up sooner. */
   isStateless?: boolean;
   /** The longest pause of a machine that must cause no failover, in seconds. */
-  pauseS?: number;
+  pauseS?: number | undefined;
   /** Each machine may be reset once, to prove its watchdog. */
   provesWatchdogs?: boolean;
 }

@@ -11,26 +11,32 @@ export const PROVIDER_MS = 150_000;
 const PENDING_MS = 12_000;
 
 export class ReachWatch {
-  /** By address: since when no node has answered. */
-  readonly #pendingMs = new Map<string, number | null>();
+  /** By address: where it was reached, and since when no node has answered for its new place. */
+  readonly #reached = new Map<string, { node: string; pendingMs: number | null }>();
 
   constructor(before: WorkingSet) {
-    for (const { configId } of before.resources.flatMap(primitivesOf))
-      if (["reached", "refused"].includes(reachIn(before, configId)?.state ?? ""))
-        this.#pendingMs.set(configId, null);
+    for (const { configId } of before.resources.flatMap(primitivesOf)) {
+      const reach = reachIn(before, configId);
+      if (reach?.state === "reached" && reach.port !== null)
+        this.#reached.set(configId, { node: reach.node, pendingMs: null });
+    }
   }
 
   /** What those of the primitives `ids`, or all, have yet to prove. */
   unproved(working: WorkingSet, nowMs: number, ids?: ReadonlySet<string>): Message[] {
     return working.resources.flatMap(primitivesOf).flatMap((address) => {
       const resource = address.configId;
-      if (!this.#pendingMs.has(resource) || ids?.has(resource) === false) return [];
+      const known = this.#reached.get(resource);
+      if (known === undefined || ids?.has(resource) === false) return [];
       const [node] = liveNodes(address);
       const told = reachIn(working, resource);
       const reach = told?.node === node?.name ? told : null;
-      const isPending = node !== undefined && (reach?.state ?? "pending") === "pending";
-      const sinceMs = isPending ? (this.#pendingMs.get(resource) ?? nowMs) : null;
-      this.#pendingMs.set(resource, sinceMs);
+      // An address that stays in its place and is no longer offered, as in maintenance, gets no answer.
+      const isPending = reach
+        ? reach.state === "pending"
+        : node !== undefined && node.name !== known.node;
+      const sinceMs = isPending ? (known.pendingMs ?? nowMs) : null;
+      known.pendingMs = sinceMs;
       if (reach && isUnreached(reach))
         return say("work.unreached", { resource, why: reachMessage(reach) });
       return sinceMs !== null && nowMs - sinceMs < PENDING_MS

@@ -22,8 +22,8 @@ export type ReachNote = { stay: string; best: Answer } & (
 
 /**
  * reached: the service has answered, or the route if no port is known. refused: only the route has ever worked.
- * never: nothing has ever answered, which a firewall may intend. lost: two nodes get less than was once possible.
- * doubted: one node does, and may itself be the broken one. pending: no node has answered yet. untried: none can ask.
+ * never: the service has never answered, and the route does not now, which a firewall may intend. lost: the service has
+ * answered, and two nodes miss that now. doubted: one node does, and may itself be the broken one. pending: no node has answered yet. untried: none can ask.
  */
 export const REACH_STATES = [
   "reached",
@@ -93,7 +93,9 @@ export function reachOf(values: Iterable<[node: string, value: string | null]>):
   if (tried.length === 0) return { ...known, state: stay.length > 1 ? "untried" : "pending" };
   const answer = bestOf(tried.map((each) => each.answer));
   const best = bestOf([answer, ...stay.map((each) => each.best)]);
-  if (answer !== best) return { ...known, answer, state: tried.length > 1 ? "lost" : "doubted" };
+  // Any firewall may begin to drop a port that the service does not use, so only the loss of its own port is a fault.
+  if (port !== null && best === "accepted" && answer !== best)
+    return { ...known, answer, state: tried.length > 1 ? "lost" : "doubted" };
   const state = ({ accepted: "reached", refused: "refused", silent: "never" } as const)[answer];
   return { ...known, answer, state };
 }

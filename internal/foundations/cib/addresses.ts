@@ -31,8 +31,9 @@ export function isAnnouncedBy(type: string): boolean {
 /** The IP address that the clients use. Null if the resource does not tell, as a port for a balancer does not. */
 export function clientAddressOf(primitive: Element): string | null {
   const parameters = usualParameters(primitive);
-  const { parameter = "ip" } = knownAgent(typeOf(primitive)).address ?? {};
-  return parameters[parameter] ?? parameters["ipv6addr"] ?? null;
+  const known = knownAgent(typeOf(primitive)).address;
+  if (known === undefined) return parameters["ip"] ?? parameters["ipv6addr"] ?? null;
+  return parameters[known.parameter ?? ""] ?? null;
 }
 
 /** The address that a resource adds to its node, if it does. */

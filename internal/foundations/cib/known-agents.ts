@@ -108,7 +108,7 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
   IPaddr: announced("ip"),
   IPaddr2: announced("ip"),
   IPv6addr: announced("ipv6addr"),
-  "aliyun-vpc-move-ip": ofProvider("ip"),
+  "aliyun-vpc-move-ip": ofProvider("address"),
   "aws-vpc-move-ip": ofProvider("ip"),
   "aws-vpc-route53": ofProvider(),
   awseip: ofProvider("elastic_ip"),

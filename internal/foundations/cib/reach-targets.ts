@@ -46,7 +46,7 @@ export function reachTargetsOf(cib: Element): ReachTarget[] {
     return [...Map.groupBy(candidates, clientAddressOf)].flatMap(([ip, twins]) => {
       const address = twins.find(addressOf) ?? twins[0]!;
       const wanted = parseReachPort(metaOf(withDefaults(address), "reach-port") ?? "");
-      if (ip === null || wanted === "none") return [];
+      if (ip === null || !/^[\d.]+(\/|$)|:/.test(ip) || wanted === "none") return [];
       const port = wanted ?? ports.at(-1) ?? null;
       return { id: address.id, ip: ip.split("/")[0]!, port, parts: [address.id, ...serving] };
     });

@@ -60,6 +60,8 @@ export class NeighbourSocket {
   readonly #macs = new Map<string, Buffer>();
   /** The sender's address in the last question for each floating address that had an answer. */
   readonly #answeredTo = new Map<string, string>();
+  /** The questions for each since its last answer. */
+  readonly #unanswered = new Map<string, number>();
 
   /** Null without the right to open raw sockets. */
   static open(link: Link): NeighbourSocket | null {
@@ -91,8 +93,8 @@ export class NeighbourSocket {
 
   /**
    * Asks the whole network, since an address that floats may have another holder by now. False if nothing was sent.
-   * With `arp_ignore=2`, a holder answers only a probe from 0.0.0.0 (RFC 5227), which proxy ARP may ignore. So both are
-   * sent, except right after an answer: switches limit the rate of ARP packets.
+   * With `arp_ignore=2`, a holder answers only a probe from 0.0.0.0 (RFC 5227), which proxy ARP may ignore. Switches limit
+   * the rate of ARP packets, so only the first question has both forms, and then they take turns. An answered form is kept.
    */
   askAll(address: string): boolean {
     const { isV6, address: own = PROBE } = this.#link;
@@ -100,7 +102,11 @@ export class NeighbourSocket {
     const known = this.#answeredTo.get(address);
     this.#answeredTo.delete(address);
     this.#macs.delete(address);
-    const senders = isV6 ? [own] : known === undefined ? [...new Set([own, PROBE])] : [known];
+    const count = known === undefined ? (this.#unanswered.get(address) ?? 0) : -1;
+    this.#unanswered.set(address, count + 1);
+    const forms = [...new Set([own, PROBE])];
+    const turn = count === 0 ? forms : [forms[count % forms.length]!];
+    const senders = isV6 ? [own] : known === undefined ? turn : [known];
     return senders.every((sender) => this.ask(address, group, sender));
   }
 

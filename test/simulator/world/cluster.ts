@@ -54,6 +54,8 @@ export interface ClusterOptions {
   disks?: number;
   /** The cluster of `muster init`, with such watchdogs. It needs `packets` and `watchdogMs`. */
   init?: Watchdogs | undefined;
+  /** Its option `--pause`. */
+  pauseS?: number | undefined;
   /** The fence agents are known to switch power, so silent members are asked about. */
   powerCheck?: boolean;
   /** The time zone of all machines, a name of {@link ZONES}; absent: UTC. */
@@ -150,7 +152,7 @@ export class SimulatedCluster {
     this.sbd = options.disks === undefined ? null : new SbdSite(this, options.disks);
     if (this.sbd !== null || options.init !== undefined)
       for (const each of this.machines) each.sbd = new SimulatedWatcher(this, each);
-    if (options.init !== undefined) setUpAsInit(this, options.init);
+    if (options.init !== undefined) setUpAsInit(this, options.init, options.pauseS);
   }
 
   #context(nodes: MachineContext["nodes"]): MachineContext {

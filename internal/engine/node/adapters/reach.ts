@@ -35,6 +35,8 @@ interface Address {
   target: ReachTarget;
   isManaged: boolean;
   best: Answer;
+  /** shut-out: this node has never got through, although another did at the same time. Its silence then shows nothing. */
+  access: "unknown" | "open" | "shut-out";
   /** While this node offers it. */
   stay: string | null;
   /** While this node tries it. */
@@ -84,7 +86,7 @@ export class ReachChecks {
     const answers = (["refused", "accepted"] as const).filter((answer) =>
       this.#checks.hasPassed(questionOf(target, answer)),
     );
-    return { ...now, best: bestOf(answers), stay: null, inquiry: null };
+    return { ...now, best: bestOf(answers), access: "unknown", stay: null, inquiry: null };
   }
 
   /** Without a resource, all addresses. */
@@ -125,7 +127,14 @@ export class ReachChecks {
     const isAsker = askers.slice(0, MOST_ASKERS).includes(options.nodeName);
     const mayAsk = isAsker && !this.#checks.runs(id) && this.#checks.hasNetwork(id);
     this.#ask(address, mayAsk ? offer?.stay : undefined);
-    const answer = offer && isAsker && !mayAsk ? "cannot-ask" : address.inquiry?.answer;
+    const own = address.inquiry?.answer;
+    const isReached = notes.some(
+      (each) => each.stay === stay && "answer" in each && each.answer === "accepted",
+    );
+    if (own === "accepted") address.access = "open";
+    else if (own && isReached && address.access === "unknown") address.access = "shut-out";
+    const isUnable = offer && isAsker && (!mayAsk || address.access === "shut-out");
+    const answer = isUnable ? "cannot-ask" : own;
     const heard = notes.flatMap((each) => (each.stay === stay ? each.best : []));
     this.#learn(address, answer && answer !== "cannot-ask" ? [answer, ...heard] : heard);
     const { best } = address;
@@ -160,8 +169,9 @@ export class ReachChecks {
   }
 }
 
-function watchOf({ target: { ip, port }, best }: Address): Watch {
-  const retryMs = best === "accepted" ? RETRY_MS.afterSuccess : RETRY_MS.otherwise;
+function watchOf({ target: { ip, port }, best, access }: Address): Watch {
+  const retryMs =
+    best === "accepted" && access !== "shut-out" ? RETRY_MS.afterSuccess : RETRY_MS.otherwise;
   return { kind: "reach", ip, port, retryMs };
 }
 

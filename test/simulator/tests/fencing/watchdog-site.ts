@@ -10,6 +10,7 @@ import {
   INIT_RESOURCE_DEFAULTS,
   INIT_WATCHDOG_MS,
   initProperties,
+  initWatchdogMs,
   type Watchdogs,
 } from "../../world/watchdogs/init.ts";
 import { watchFencings } from "../../world/watchdogs/reset-watch.ts";
@@ -21,13 +22,15 @@ export interface SiteOptions {
   nodes: number;
   watchdogs: Watchdogs;
   watchdogMs?: number;
+  /** The option `--pause`. */
+  pauseS?: number | undefined;
   properties?: Record<string, string>;
   /** The ids of the addresses that will be added, and do not wait for fencing. */
   earlyAddresses?: string[];
 }
 
-function cibOf({ watchdogs, properties }: SiteOptions): string {
-  const pairs = Object.entries({ ...initProperties(watchdogs), ...properties });
+function cibOf({ watchdogs, properties, pauseS }: SiteOptions): string {
+  const pairs = Object.entries({ ...initProperties(watchdogs, pauseS), ...properties });
   return `<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
     <crm_config><cluster_property_set id="options">
     ${pairs.map(([name, value]) => nvpair("option", name, value)).join("")}</cluster_property_set></crm_config>
@@ -45,13 +48,14 @@ export class WatchdogSite {
 
   /** Its services run when this returns. */
   constructor(options: SiteOptions) {
-    const { seed, nodes, watchdogs, watchdogMs = INIT_WATCHDOG_MS } = options;
+    const { seed, nodes, watchdogs, pauseS, watchdogMs = initWatchdogMs(pauseS) } = options;
     const cluster = new SimulatedCluster({
       seed,
       nodes,
       rebootMs: 15_000,
       packets: true,
       init: watchdogs,
+      pauseS,
       watchdogMs,
       qdevice: nodes === 2 ? "ffsplit" : undefined,
       cib: cibOf(options),

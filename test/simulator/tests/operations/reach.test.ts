@@ -1,5 +1,7 @@
 /** An address is tried from the other nodes. What they say is compared with what a client gets. */
 import { expect, test } from "bun:test";
+import { ReachWatch } from "../../../../internal/administration/work/mod.ts";
+import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
 import { printXml } from "../../../../internal/foundations/xml/mod.ts";
 import {
   figuresOf,
@@ -131,3 +133,42 @@ test.each([false, true])(
     expect([events, reachOf(site)!.state]).toEqual([[], "reached"]);
   },
 );
+
+test("a node that has never got through is no witness while the other is away", () => {
+  const site = new Site({ isCloned: true });
+  const [barred, idle] = site.nodes.filter((node) => node !== site.holder) as [string, string];
+  site.view.barred.add(barred);
+  set(site, { "reach-port": "443" });
+  site.watch(30_000);
+  site.cluster.machine(idle).shutDown();
+  site.watch(60_000);
+  expect(reachOf(site)!.state).toBe("untried");
+});
+
+test("without a known port, a firewall that is turned on gives only the notice", () => {
+  const site = new Site({ isCloned: true, web: { "health-check": "" } });
+  expect(reachOf(site)).toMatchObject({ state: "reached", port: null });
+  site.view.shutOut.add(site.holder);
+  site.watch(60_000);
+  expect([kinds(site), stateOf(site)]).toEqual([["address-unproven"], "running"]);
+});
+
+test("planned work waits for an address that has moved, and not for one in maintenance", () => {
+  const site = new Site({ isCloned: true });
+  const working = () => unpackStatus(site.cluster.machine("node1").node!.cib, { nowMs: 0 });
+  const watch = new ReachWatch(working());
+  const lacks = () => watch.unproved(working(), site.cluster.queue.nowMs).map(({ code }) => code);
+  setProperty(site.cluster, "maintenance-mode", "true");
+  site.watch(1_000);
+  expect(lacks()).toEqual([]);
+  setProperty(site.cluster, "maintenance-mode", "false");
+  for (const node of site.nodes) if (node !== site.holder) site.view.shutOut.add(node);
+  standby(site.cluster, Number(site.holder.slice(-1)));
+  site.watch(2_000);
+  expect(lacks()).toEqual(["work.trying"]);
+  site.watch(8_000);
+  expect(lacks()).toEqual(["work.unreached"]);
+  site.view.shutOut.clear();
+  site.watch(3_000);
+  expect(lacks()).toEqual([]);
+});

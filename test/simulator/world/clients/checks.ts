@@ -125,7 +125,7 @@ export class SimulatedChecks {
       const watch = this.#watches.get(id)!;
       if (watch.kind === "reach") {
         const [holder = ""] = world.where(this.#resourceOf(watch.ip));
-        const isOpen = holder !== "" && !clients.shutOut.has(holder);
+        const isOpen = holder !== "" && !clients.shutOut.has(holder) && !clients.barred.has(name);
         const isReached = isOpen && [name, holder].every((each) => clients.isConnected(each));
         return queue.after(2, () => isReached && done({}));
       }

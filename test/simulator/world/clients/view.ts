@@ -20,6 +20,8 @@ export class ClientView {
   readonly unplugged = new Set<string>();
   /** Nodes whose firewall, or a wrong route, keeps everybody from a floating address there. */
   readonly shutOut = new Set<string>();
+  /** Nodes that no floating address admits, although they are on the network. */
+  readonly barred = new Set<string>();
   hasGateway = true;
   /** A router answers for every address. */
   hasProxyArp = false;

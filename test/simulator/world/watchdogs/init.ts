@@ -16,14 +16,15 @@ function settingsOf(
   verb: string,
   nodes = 3,
   measuredMs = 0,
-  fencing: Wishes["fencing"] = { kind: "watchdog" },
+  more: Partial<Wishes> = {},
 ): Record<string, string> {
   const wishes: Wishes = {
     name: "simulated",
     nodes: Array.from({ length: nodes }, (_, at) => ({ name: `node${at + 1}`, addresses: [] })),
     arbitrator: { name: "arbitrator", addresses: [] },
-    fencing,
+    fencing: { kind: "watchdog" },
     watchdog: null,
+    ...more,
   };
   const words = [...setupOf(wishes, new Map(), "blank"), ...startOf(wishes, "blank", measuredMs)]
     .filter((step) => step.words.join(" ").startsWith(verb))
@@ -33,15 +34,25 @@ function settingsOf(
   );
 }
 
-export const INIT_WATCHDOG_MS =
-  1000 * Number(settingsOf("stonith sbd enable")["SBD_WATCHDOG_TIMEOUT"]);
+/** `pauseS` is the option `--pause`, here and below. */
+export function initWatchdogMs(pauseS?: number): number {
+  return 1000 * Number(settingsOf("stonith sbd enable", 3, 0, { pauseS })["SBD_WATCHDOG_TIMEOUT"]);
+}
+
+export const INIT_WATCHDOG_MS = initWatchdogMs();
 
 export const INIT_RESOURCE_DEFAULTS = settingsOf("resource defaults");
 
 /** Null stands for fence devices. */
-export function initProperties(watchdogs: Watchdogs | null): Record<string, string> {
-  if (watchdogs === null) return settingsOf("property set", 2, 0, { kind: "devices", devices: [] });
-  return settingsOf("property set", 3, watchdogs === "slow" ? 2 * INIT_WATCHDOG_MS : 0);
+export function initProperties(
+  watchdogs: Watchdogs | null,
+  pauseS?: number,
+): Record<string, string> {
+  if (watchdogs === null)
+    return settingsOf("property set", 2, 0, { fencing: { kind: "devices", devices: [] } });
+  return settingsOf("property set", 3, watchdogs === "slow" ? 2 * initWatchdogMs(pauseS) : 0, {
+    pauseS,
+  });
 }
 
 /** The text of a scenario's CIB, with the properties and defaults of `muster init` after its own. */
@@ -81,17 +92,23 @@ export function drawInitHead(
   };
 }
 
-export function setUpAsInit(cluster: SimulatedCluster, watchdogs: Watchdogs): void {
+export function setUpAsInit(
+  cluster: SimulatedCluster,
+  watchdogs: Watchdogs,
+  pauseS?: number,
+): void {
   const { machines, ring, watchdogMs } = cluster;
   const { plan } = ring.files;
-  const coefficient = Number(settingsOf("cluster setup", machines.length)["token_coefficient"]);
+  const setup = settingsOf("cluster setup", machines.length, 0, { pauseS });
   plan.totem = {
     ...plan.totem,
-    token: defaultTimers(2).token,
-    token_coefficient: coefficient,
+    token: Number(setup["token"] ?? defaultTimers(2).token),
+    token_coefficient: Number(setup["token_coefficient"]),
     merge: 1_000,
   };
-  plan.deviceSyncMs = Number(settingsOf("quorum device add", machines.length)["sync_timeout"]);
+  plan.deviceSyncMs = Number(
+    settingsOf("quorum device add", machines.length, 0, { pauseS })["sync_timeout"],
+  );
   for (const machine of machines) {
     machine.watchdogFactor = watchdogs === "slow" ? 2 : 1;
     if (watchdogs !== "unproven") machine.watchdogProof = machine.watchdogFactor * watchdogMs!;
