@@ -274,13 +274,13 @@ function isMiss({ code }: Message): boolean {
   return code === "work.not-healthy" || code === "work.unreached";
 }
 
-/** Changes when a node leaves the cluster, also if it is back already. */
+/** Changes when a node leaves the cluster, also if it is back already. A remote node has only the number of its connection. */
 function sessionOf({ cib, nodesByName }: WorkingSet, node: string): string {
   const state = cib
     .first("status")
     ?.elements("node_state")
     .find((each) => each.get("uname") === node);
-  return `${nodesByName.get(node)?.online} ${state?.get("crmd")}`;
+  return `${nodesByName.get(node)?.online} ${state?.get("crmd")} ${state?.get("connection_serial")}`;
 }
 
 function lostService(before: WorkingSet, after: WorkingSet, excused: string[] = []): string | null {

@@ -52,11 +52,13 @@ export function planOf(
   const locking = resources.filter(
     ({ agent, promotable }) => promotable && knownAgent(agent).locksPrimaryOut,
   );
+  const leftOut = nodes.flatMap(({ name, type }) => (type === "remote" ? name : []));
   const lines = [
     `Each node in turn goes into standby,${runs} ${restarts}, and returns:`,
     ...turns.map(
       ({ node, moves }, at) => `  ${at + 1}. ${node}: ${moves.join("; ") || "no service moves"}`,
     ),
+    ...(leftOut.length > 0 ? [`Remote nodes are left out: ${leftOut.join(", ")}.`] : []),
     ...paragraph("The plan cannot know:", [...doubtsOf(now, runningIn(now))]),
     ...locking.map(
       ({ id }) =>

@@ -466,7 +466,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "unclean.text": "{subject} 状态不明",
   "under-way.next": "通常无需处理。",
   "under-way.text": "{subject} 正在切换状态",
-  "unfenceable.next": "它一旦故障，其服务将无法转移。请为它配置可用的隔离设备。",
+  "unfenceable.next":
+    "它一旦故障，其服务将无法转移，其他服务也可能无法启动。请为它配置可用的隔离设备或看门狗；参见 'muster help fencing'。",
   "unfenceable.text": "没有隔离设备能隔离 {subject}",
   "unhealthy.next": "排除原因之前，服务可能不会在该节点上运行。",
   "unhealthy.text": "{subject} 报告健康状况不佳",

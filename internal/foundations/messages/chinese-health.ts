@@ -68,6 +68,9 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
     "它可以在启动超时之内通过检查。如果它已就绪，请检查它的依赖以及 health-check 的值。",
   "check-unusable.text": "无法对 {subject} 执行检查，因此它的故障不会被发现",
   "check-unusable.next": "请更正该检查；参见 'muster help health-checks'。",
+  "check-not-run-remote.text": "{subject} 运行在一个不执行其健康检查的远程节点上",
+  "check-not-run-remote.next":
+    "如果它在该节点上挂起，不会被发现，客户端也得不到响应。请不要让它或它的地址运行在该节点上，或确认此发现。",
   "check-not-run.text": "并非每个节点都执行 {subject} 的检查",
   "check-not-run.next":
     "刚启动的节点会在几秒内报告。只有运行 muster 0.5.0 或更高版本的集群节点才执行这些检查，follow-check 需要 0.6.0。",

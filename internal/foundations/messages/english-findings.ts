@@ -571,7 +571,8 @@ export const ENGLISH_FINDINGS = {
   "unclean.text": "{subject} is unclean",
   "under-way.next": "This usually ends by itself. Check again in a moment.",
   "under-way.text": "{subject} is changing its state",
-  "unfenceable.next": "If it fails, its services will not move. Give it a working fence device.",
+  "unfenceable.next":
+    "If it fails, its services will not move, and others may not start either. Give it a working fence device or a watchdog; see 'muster help fencing'.",
   "unfenceable.text": "No fence device can fence {subject}",
   "unhealthy.next": "The cluster may keep services off this node until you repair the cause.",
   "unhealthy.text": "{subject} reports bad health",

@@ -76,6 +76,10 @@ export const ENGLISH_HEALTH = {
     "It has its start timeout for that. If it is ready, check what it depends on, and the value of health-check.",
   "check-unusable.text": "The check of {subject} cannot be made, so its faults go unnoticed",
   "check-unusable.next": "Correct the check; see 'muster help health-checks'.",
+  "check-not-run-remote.text":
+    "{subject} runs on a remote node that does not make its health check",
+  "check-not-run-remote.next":
+    "If it hangs there, nothing notices, and its clients get no answer. Keep it or its address off that node, or acknowledge this finding.",
   "check-not-run.text": "Not every node makes the check of {subject}",
   "check-not-run.next":
     "A node that has just started reports within seconds. Only cluster nodes with muster 0.5.0 or later make these checks, and follow-check needs 0.6.0.",

@@ -5,7 +5,7 @@ import type { Placement } from "./types.ts";
 
 /**
  * The resources that run or are promoted in `before`, and on no node in `placement`. `intended` are the ids of
- * resources or tags that may go down. Fence devices do not count, nor does one of a bundle's several replicas.
+ * resources or tags that may go down. Fence devices and connections do not count, nor does one of a bundle's several replicas.
  */
 export function resourcesLost(
   before: WorkingSet,
@@ -20,7 +20,10 @@ export function resourcesLost(
     );
   const spare = before.resources
     .flatMap(primitivesOf)
-    .filter((each) => each.cls === "stonith" || each.orphan || hasRunningTwin(each));
+    .filter(
+      (each) =>
+        each.cls === "stonith" || each.connectionOf !== null || each.orphan || hasRunningTwin(each),
+    );
   const counted = placementOf(before);
   for (const each of [...named, ...spare]) counted.delete(resourceName(each));
   return stoppedSince(counted.values(), placement);

@@ -102,6 +102,7 @@ export const FINDINGS = {
   "address-doubted": { ...WARNING, about: "resource" },
   "not-on-address": { ...WARNING, about: "resource" },
   "health-check-pending": { ...WARNING, about: "resource", trait: "outage" },
+  "check-not-run-remote": { ...WARNING, about: "resource", trait: "unnoticed" },
   "check-unusable": { ...WARNING, about: "resource", trait: "unnoticed" },
   "ping-fails": { ...WARNING, about: "node" },
   "link-down": { ...WARNING, about: "node" },
