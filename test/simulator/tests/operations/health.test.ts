@@ -176,6 +176,8 @@ test("the pauses between restarts grow", () => {
 
 test("every node stores that a check has passed, and none stores one that has not", () => {
   const site = new Site({ web: { "health-check": "" } });
+  // That the address was reached is stored in the same place.
+  set(site, { "reach-port": "none" }, "address");
   const stored: string[] = [];
   for (const machine of site.cluster.machines)
     machine.onEffect = (effect) => {
