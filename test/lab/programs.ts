@@ -17,6 +17,7 @@ import {
   VERSIONS,
 } from "../release/step.ts";
 import { unusable } from "./harness/machines.ts";
+import { CLUSTERS } from "./together/clusters.ts";
 
 /**
  * The queues of the gate. In `examples`, each shipped example fails over with its real application. The steps of
@@ -67,6 +68,22 @@ const armLibrary: Need = () =>
   existsSync("/usr/aarch64-linux-gnu") ? null : "the package libc6-arm64-cross must be installed";
 
 export const PROGRAMS: Program[] = [
+  {
+    file: "together/together.ts",
+    about:
+      "[everything together](together/README.md): all services on each cluster, under faults and commands that overlap, with six questions after each sequence; takes a cluster, not a stack",
+    runs: [
+      {
+        words: `three,pair,devices,remotes --pairs 100 --seed ${FIRST_SEED} --minutes 18`,
+        gate: "examples",
+      },
+      { name: "together-planted", words: "three nothing --planted" },
+      ...CLUSTERS.map(({ name }) => ({
+        name: `together-${name}`,
+        words: `${name} --each --pairs 100 --record --seed ${FIRST_SEED} --minutes 20`,
+      })),
+    ],
+  },
   {
     file: "administration/journey.ts",
     about:

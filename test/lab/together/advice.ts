@@ -1,0 +1,59 @@
+/** An administrator who types what the status prints, and answers truthfully. */
+
+import { isOfCheck } from "../../../internal/reports/status/finding.ts";
+import type { Finding } from "../../../internal/reports/status/mod.ts";
+import type { Advice } from "./judge/story.ts";
+import { type World, within } from "./world.ts";
+
+const MOST_COMMANDS = 3;
+/** Longer than a fencing by watchdog and a start. */
+const EFFECT_S = 45;
+
+/** Commands by which the administrator vouches that the nodes in the first group are off. */
+const VOUCHING = [/^pcs stonith confirm (\w+)/];
+/** The findings that say that their command gives up data. */
+const GIVING_UP = ["promotion-waits", "replica-waits"];
+
+export function commandOf({ fix, messages }: Finding): string {
+  // The order to promote is not offered to scripts, so only the values of the sentence have it.
+  if (messages?.next.code !== "promotion-waits.force") return fix;
+  const { node, order } = messages.next.values as Record<string, string>;
+  return `pcs node attribute ${node} ${order}`;
+}
+
+/** The findings about the present state, as opposed to those about a failure that may come. */
+export const presentOf = (findings: Finding[]): Finding[] =>
+  findings.filter((each) => !isOfCheck(each));
+
+/** Follows the advice until no service is down. Each command is typed once. */
+export async function followAdvice(world: World, down: () => string[]): Promise<Advice> {
+  const advice: Advice = {
+    services: down(),
+    findings: [],
+    typed: [],
+    declined: [],
+    givesUpData: false,
+    hasHelped: false,
+  };
+  while (advice.typed.length < MOST_COMMANDS && !advice.hasHelped) {
+    const node = world.desk();
+    const findings = presentOf((await world.status(node))?.findings ?? []);
+    if (advice.typed.length === 0) advice.findings = findings.map(({ id }) => id);
+    const offered = findings.filter((each) => !["", ...advice.typed].includes(commandOf(each)));
+    const untrue = offered.filter((each) => !isTruthful(world, commandOf(each)));
+    advice.declined = untrue.map(commandOf);
+    const next = offered.find((each) => !untrue.includes(each));
+    if (next === undefined) break;
+    advice.typed.push(commandOf(next));
+    const { code } = await world.type(node, `yes | ${commandOf(next)}`);
+    advice.givesUpData ||= GIVING_UP.includes(next.kind);
+    advice.hasHelped = await within(code === 0 ? EFFECT_S : 0, () => down().length === 0);
+  }
+  advice.hasHelped ||= down().length === 0;
+  return advice;
+}
+
+function isTruthful(world: World, line: string): boolean {
+  const nodes = VOUCHING.flatMap((pattern) => pattern.exec(line)?.[1]?.split(" ") ?? []);
+  return nodes.every((node) => world.keptOff.has(node) && !world.isOn(node));
+}

@@ -1,0 +1,82 @@
+/** Makes a cluster with its services and their clients out of blank machines. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { $ } from "bun";
+import { LAB, STATE } from "../harness/machines.ts";
+import { addHardware, removeHardware } from "../harness/watchdogs/hardware.ts";
+import { answersFile } from "./clients.ts";
+import { PACKAGES, type Service } from "./services.ts";
+import { type World, within } from "./world.ts";
+
+const ROOT = "together";
+
+/** Its addresses on both links, as `muster init` takes them. */
+export const withAddresses = (node: string): string =>
+  `${node}=10.77.0.1${node.at(-1)},10.77.1.1${node.at(-1)}`;
+
+/** As the host sees it. */
+export const varOf = (node: string): string => join(STATE, node, "root/var");
+
+/** With the package of LAB_DEB. What it starts on the host ends with `started`. */
+export async function build(world: World, started: DisposableStack): Promise<void> {
+  const { cluster, machines, services } = world;
+  await world.lab("down");
+  await world.lab("rootfs", ROOT, ...PACKAGES.split(" "));
+  process.env["LAB_SETUP"] = join(import.meta.dir, "services/root.sh");
+  await world.lab("up", ROOT, `${machines.length}`);
+  // The firmware in watch.ts boots the machines.
+  await world.lab("reboots", "off");
+  await Promise.all(machines.map((node) => giveOwnVar(world, node)));
+  await addHardware(machines);
+  started.defer(removeHardware);
+  for (const service of services) {
+    writeFileSync(answersFile(service), "");
+    await service.prepare?.(world, world.nodesOf(service));
+  }
+  for (const node of machines)
+    await within(30, async () => (await world.run(node, "</dev/tcp/127.0.0.1/2224")).code === 0);
+  if (cluster.spare) await world.powerOff(cluster.spare);
+  const members = cluster.members.map(withAddresses).join(" ");
+  await world.must("node1", `echo lab | muster init ${members} ${cluster.init} --yes`);
+  // The machines see the load of the host.
+  await world.must("node1", "pcs property set load-threshold=0%");
+  await cluster.extend?.(world);
+  for (const service of services)
+    await world.must(
+      "node1",
+      `muster example ${wordsOf(world, service)} >/lab/${service.name}.yaml`,
+    );
+  await world.must("node1", "for file in /lab/*.yaml; do muster apply $file --yes --wait; done");
+  for (const service of services) startClient(world, service, started);
+}
+
+function wordsOf(world: World, service: Service): string {
+  const [address, nodes] = [world.addressOf(service), world.cluster.nodesOf?.[service.name]];
+  return [
+    ...service.example.split(" ").map((word) => `'${word}'`),
+    ...(address ? [`address=${address}${world.cluster.addresses?.suffix ?? ""}`] : []),
+    ...(nodes ? [`nodes=${nodes}`] : []),
+  ].join(" ");
+}
+
+function startClient(world: World, service: Service, started: DisposableStack): void {
+  const address = world.addressOf(service);
+  if (address === undefined) return;
+  const nodes = world.nodesOf(service).map((node) => `10.77.0.1${node.at(-1)}`);
+  const program = [join(import.meta.dir, "services/clients.py"), service.name];
+  const client = Bun.spawn(
+    [LAB, "net", "python3", ...program, answersFile(service), address, ...nodes],
+    { env: process.env, stdio: ["pipe", "inherit", "inherit"] },
+  );
+  started.defer(() => client.kill());
+}
+
+/** The machines share the host's disk. Each gets a /var that can be filled, and that outlasts its reboots. */
+async function giveOwnVar(world: World, node: string): Promise<void> {
+  const [folder, copy] = [varOf(node), join(STATE, node, "var")];
+  await world.lab("kill", node);
+  await $`mkdir ${copy} && mount -t tmpfs -o size=1g,mode=755 var ${copy}`;
+  await $`rm -rf ${folder}/lib/apt/lists ${folder}/cache/apt && cp -a ${folder}/. ${copy}`;
+  await $`mount --bind ${copy} ${folder} && umount ${copy}`;
+  await world.lab("boot", node);
+}

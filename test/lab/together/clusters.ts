@@ -1,0 +1,83 @@
+/** The table of clusters. Each is built by the manual's commands, and then gets all services that it can run. */
+import { DISKS, WATCHDOG } from "../harness/watchdogs/hardware.ts";
+import type { World } from "./world.ts";
+
+export interface Cluster {
+  name: string;
+  members: string[];
+  remotes?: string[];
+  arbitrator?: string;
+  /** A machine that is off until an event adds it. */
+  spare?: string;
+  /** The options of `muster init`. */
+  init: string;
+  /** The others switch off a node that they have lost, even if it has stopped its services. */
+  switchesOff?: true;
+  /** It is not meant for services that have data or must run only once. */
+  isStateless?: true;
+  /** The floating addresses, if they are not in the nodes' own network. `suffix` is for `muster example`. */
+  addresses?: { network: string; suffix: string };
+  /** The nodes of a service, by its name. By default, it may run on all. */
+  nodesOf?: Record<string, string[]>;
+  /** What follows `muster init`. */
+  extend?: (world: World) => Promise<unknown>;
+  /** What the surroundings need before a sequence begins. No sequence is judged by its effect. */
+  tidy?: (world: World) => Promise<unknown>;
+}
+
+const TWO = ["node1", "node2"];
+const THREE = [...TWO, "node3"];
+const BY_WATCHDOG = `--watchdog ${WATCHDOG}`;
+
+export const CLUSTERS: Cluster[] = [
+  { name: "three", members: THREE, spare: "node4", init: BY_WATCHDOG },
+  { name: "pair", members: TWO, arbitrator: "node3", init: `--arbitrator node3 ${BY_WATCHDOG}` },
+  {
+    name: "devices",
+    members: TWO,
+    init: TWO.map((node) => `--fence 'fence_lab pcmk_host_list=${node}'`).join(" "),
+    switchesOff: true,
+  },
+  {
+    name: "remotes",
+    members: THREE,
+    remotes: ["node4", "node5"],
+    init: BY_WATCHDOG,
+    nodesOf: { site: ["node4", "node5"], database: THREE },
+    extend: addRemotes,
+  },
+  {
+    name: "routed",
+    members: THREE,
+    init: BY_WATCHDOG,
+    addresses: { network: "198.51.100", suffix: "/32@eth0" },
+    tidy: routeByHand,
+  },
+  { name: "disks", members: THREE, init: `--disk ${DISKS[0]} ${BY_WATCHDOG}`, switchesOff: true },
+  { name: "stateless", members: TWO, init: "--stateless", isStateless: true },
+];
+
+/** The machines that run services. */
+export const nodesOf = ({ members, remotes = [] }: Cluster): string[] => [...members, ...remotes];
+
+/** By remote-nodes.md, with the watchdog of fencing.md. */
+async function addRemotes(world: World): Promise<void> {
+  await world.must("node1", "grep -v ^SBD_OPTS /etc/default/sbd >/lab/sbd");
+  for (const node of world.cluster.remotes!) {
+    await world.must(node, "cp /lab/sbd /etc/default/sbd; systemctl -q enable sbd_remote");
+    await world.must(
+      "node1",
+      `pcs host auth ${node} -u hacluster -p lab
+      pcs cluster node add-remote ${node} op monitor interval=10s timeout=30s; crm_resource --wait`,
+    );
+  }
+}
+
+/** A provider sends an address to the machine that its own table names, whatever the machines announce. */
+async function routeByHand(world: World): Promise<void> {
+  for (const service of world.services) {
+    const [address, [node]] = [world.addressOf(service), world.holders(service)];
+    if (address !== undefined && node !== undefined)
+      await world.lab("net", "ip", "route", "replace", address, "via", `10.77.0.1${node.at(-1)}`);
+  }
+}

@@ -1,0 +1,221 @@
+/** What happens to machines and their networks. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { $ } from "bun";
+import { varOf } from "../build.ts";
+import { nodesOf } from "../clusters.ts";
+import { UNHARMED_S } from "../judge/expectations.ts";
+import { sleepS, type World, within } from "../world.ts";
+import { type Event, FAILOVER_S, MACHINES, MEMBERS, MOVE_S } from "./event.ts";
+
+type Act = Event["begin"];
+
+const onEach =
+  (act: (world: World, node: string) => Promise<unknown>): Act =>
+  (world, { nodes }) =>
+    Promise.all(nodes.map((node) => act(world, node)));
+const byLab = (verb: string, ...link: string[]): Act =>
+  onEach((world, node) => world.lab(verb, node, ...link));
+
+const powerOff = onEach((world, node) => world.powerOff(node));
+const powerOn = onEach((world, node) => world.powerOn(node));
+const asNodeLoss: Event["predictedAs"] = ({ node }) => [["node", node]];
+/** With two links, the check has no row for the loss of both. The others then see what they see of a dead node. */
+const asCut: Event["predictedAs"] = ({ node }) => [
+  ["link", node],
+  ["node", node],
+];
+
+/** An orderly shutdown that takes longer than this hangs. */
+const SHUTDOWN_S = 120;
+
+const goDown = (verb: string): Act =>
+  onEach(async (world, node) => {
+    if (verb === "poweroff") world.keptOff.add(node);
+    await world.order(`systemctl --no-block ${verb}`, { node, mayFail: true });
+    if (!(await within(SHUTDOWN_S, () => !world.isOn(node))))
+      throw new Error(`${node} has not finished its shutdown within ${SHUTDOWN_S} s`);
+  });
+
+/** The kernel of a frozen container would still answer, so its cables are cut too. Its watchdog runs on. */
+async function freeze(world: World, node: string): Promise<void> {
+  await world.lab("cut", node);
+  if (world.isOn(node)) await world.lab("freeze", node);
+}
+
+async function thaw(world: World, node: string): Promise<void> {
+  if (world.isOn(node)) await world.lab("thaw", node);
+  await world.lab("heal", node);
+}
+
+const CLOSE_RING = `nft 'add table inet ring
+  add chain inet ring in { type filter hook input priority 0; }; add rule inet ring in udp dport 5405-5406 drop
+  add chain inet ring out { type filter hook output priority 0; }; add rule inet ring out udp dport 5405-5406 drop'`;
+
+const CLOCK =
+  "LD_PRELOAD=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1 FAKETIME_DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1 FAKETIME=-90s".replace(
+    "x86_64",
+    process.arch === "arm64" ? "aarch64" : "x86_64",
+  );
+
+/** The machines share the kernel's clock, so the cluster's programs are started anew with a shifted one. */
+async function setClock(world: World, node: string, variables: string): Promise<void> {
+  world.variables.delete(node);
+  await world.type(
+    node,
+    `for unit in corosync pacemaker pcsd; do mkdir -p /etc/systemd/system/$unit.service.d
+      printf '[Service]\\nEnvironment=${variables}\\n' >/etc/systemd/system/$unit.service.d/clock.conf
+    done
+    systemctl daemon-reload; pcs cluster stop --force; systemctl restart pcsd; pcs cluster start --wait=60`,
+  );
+  if (variables !== "") world.variables.set(node, variables);
+}
+
+const fillerOf = (node: string): string => join(varOf(node), "filler");
+
+export const MACHINE_EVENTS: Event[] = [
+  {
+    name: "power-loss",
+    targets: MACHINES,
+    harm: "breaks",
+    predictedAs: asNodeLoss,
+    outageS: FAILOVER_S,
+    begin: powerOff,
+    end: powerOn,
+  },
+  {
+    name: "blackout",
+    targets: ["all"],
+    harm: "breaks",
+    stopsServices: true,
+    outageS: FAILOVER_S,
+    begin: powerOff,
+    end: powerOn,
+  },
+  {
+    name: "blackout-one-stays-off",
+    targets: ["site", "standby", "remote"],
+    // A pair that boots waits for both nodes.
+    fits: ({ members }) => members.length > 2,
+    harm: "breaks",
+    outageS: 2 * FAILOVER_S,
+    async begin(world, { node }) {
+      const all = nodesOf(world.cluster);
+      await Promise.all(all.map((each) => world.powerOff(each)));
+      await Promise.all(all.filter((each) => each !== node).map((each) => world.powerOn(each)));
+    },
+    end: powerOn,
+  },
+  {
+    name: "cut",
+    targets: MACHINES,
+    harm: "isolates",
+    predictedAs: asCut,
+    outageS: FAILOVER_S,
+    begin: byLab("cut"),
+    end: byLab("heal"),
+  },
+  {
+    name: "cut-ring",
+    targets: MEMBERS,
+    harm: "isolates",
+    // The node still answers the clients, so its addresses wait for the fencing.
+    outageS: FAILOVER_S,
+    begin: (world, { node }) => world.type(node, CLOSE_RING),
+    end: (world, { node }) => world.type(node, "nft delete table inet ring"),
+  },
+  {
+    name: "cut-clients",
+    targets: ["web", "primary", "standby"],
+    outageS: MOVE_S + 10,
+    begin: byLab("cut", "0"),
+    end: byLab("heal", "0"),
+  },
+  {
+    name: "cut-spare-link",
+    targets: MEMBERS,
+    outageS: UNHARMED_S,
+    begin: byLab("cut", "1"),
+    end: byLab("heal", "1"),
+  },
+  {
+    name: "switch-restart",
+    targets: ["all"],
+    harm: "isolates",
+    stopsServices: true,
+    outageS: FAILOVER_S,
+    lastsS: 30,
+    begin: byLab("cut"),
+    end: byLab("heal"),
+  },
+  {
+    name: "pause",
+    targets: MACHINES,
+    harm: "breaks",
+    predictedAs: asCut,
+    outageS: FAILOVER_S,
+    begin: onEach(freeze),
+    end: onEach(thaw),
+  },
+  {
+    name: "short-pause",
+    targets: MACHINES,
+    // A pair without fencing bears less.
+    fits: ({ isStateless }) => !isStateless,
+    outageS: 10,
+    begin: onEach((world, node) =>
+      freeze(world, node)
+        .then(() => sleepS(2))
+        .then(() => thaw(world, node)),
+    ),
+  },
+  { name: "reboot", targets: MACHINES, harm: "removes", outageS: MOVE_S, begin: goDown("reboot") },
+  {
+    name: "shutdown",
+    targets: MACHINES,
+    harm: "removes",
+    outageS: MOVE_S,
+    begin: goDown("poweroff"),
+    end: powerOn,
+  },
+  {
+    name: "shutdown-all",
+    targets: ["all"],
+    harm: "removes",
+    stopsServices: true,
+    outageS: FAILOVER_S,
+    begin: goDown("poweroff"),
+    end: powerOn,
+  },
+  {
+    name: "full-disk",
+    targets: MACHINES,
+    outageS: FAILOVER_S,
+    begin: (_, { node }) => $`dd if=/dev/zero of=${fillerOf(node)} bs=1M`.nothrow().quiet(),
+    end: async (_, { node }) => rmSync(fillerOf(node), { force: true }),
+  },
+  {
+    name: "wrong-clock",
+    targets: ["standby", "dc"],
+    outageS: MOVE_S,
+    begin: (world, { node }) => setClock(world, node, CLOCK),
+    end: (world, { node }) => setClock(world, node, ""),
+  },
+  {
+    name: "arbitrator-off",
+    targets: ["arbitrator"],
+    harm: "breaks",
+    predictedAs: () => [["arbitrator", ""]],
+    outageS: UNHARMED_S,
+    begin: powerOff,
+    end: powerOn,
+  },
+  {
+    name: "fence-device-off",
+    targets: ["all"],
+    fits: ({ init }) => init.includes("--fence"),
+    outageS: UNHARMED_S,
+    begin: (world) => world.lab("fencing", "broken"),
+    end: (world) => world.lab("fencing", "ok"),
+  },
+];

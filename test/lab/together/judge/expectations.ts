@@ -1,0 +1,60 @@
+/** What `muster check` and the events' rows promise before a sequence begins. */
+import type { SingleFailure } from "../../../../internal/reports/check/mod.ts";
+import type { Finding, Overview } from "../../../../internal/reports/status/mod.ts";
+import type { Cluster } from "../clusters.ts";
+import type { Happening } from "../events/event.ts";
+
+/** Of `muster check --json`. */
+export interface Checked {
+  failures: SingleFailure[];
+  findings: Finding[];
+}
+
+/** "About the predicted time". The check cannot know how busy the host is. */
+const SLACK = { factor: 1.25, extraS: 10 };
+/** What a service that nothing should interrupt may miss on a busy host. */
+export const UNHARMED_S = 5;
+
+/** The longest outage of a service if this is the only event. Infinity if the check says that it stays down. */
+export function allowedS(
+  { event, target }: Happening,
+  id: string,
+  checked: Checked,
+  before: Overview,
+): number {
+  const predicted = event
+    .predictedAs?.(target)
+    .map(([kind, subject]) =>
+      checked.failures.find((f) => f.kind === kind && f.subject === subject),
+    )
+    .find((each) => each !== undefined);
+  if (predicted === undefined) return event.outageS;
+  const parts = before.services.find(({ name }) => name === id)?.resources ?? [];
+  const concerns = (names: string[]): boolean =>
+    names.some((name) => parts.includes(name.replace(/:\d+$/, "")));
+  if (concerns(predicted.lost)) return Infinity;
+  return concerns(predicted.interrupted)
+    ? (predicted.outageMs / 1000) * SLACK.factor + SLACK.extraS
+    : UNHARMED_S;
+}
+
+export function mayBeReset(happenings: Happening[], cluster: Cluster, checked: Checked): string[] {
+  const named = checked.findings
+    .filter(({ kind }) => kind === "watchdog-resets-node")
+    .flatMap(({ nodes }) => nodes);
+  const isLeftAlone = happenings.some(({ event }) => event.leavesAlone);
+  const losesQuorum = happenings.filter(({ event }) => event.harm !== undefined).length > 1;
+  // A node without quorum lives on only by stopping its services. With a lease it does so, unless the check says otherwise.
+  const cannotLiveOn = (node: string): boolean =>
+    cluster.switchesOff === true || isLeftAlone || named.includes(node);
+  return happenings.flatMap(({ event, target }) => {
+    if (event.harm === undefined) return [];
+    // In a split of two, either may win.
+    const isSplit = event.harm === "isolates" && cluster.members.length === 2;
+    const alone = losesQuorum || isSplit ? cluster.members : [];
+    return [
+      ...(event.harm === "breaks" ? target.nodes : []),
+      ...[...(event.harm === "isolates" ? target.nodes : []), ...alone].filter(cannotLiveOn),
+    ];
+  });
+}

@@ -1,0 +1,118 @@
+/** The six questions that are asked after every sequence. They read muster's JSON and exit codes, never its sentences. */
+import { lengthOf, type Poll, type ServiceStory, type Story } from "./story.ts";
+
+/** The status may take this long to notice a change: a silent node counts as lost after 7 s, and monitors run every 10 s. */
+const NOTICE_S = 15;
+const TOLERANCE = { share: 0.1, leastS: 5 };
+
+const seconds = (value: number): string => `${value.toFixed(1)} s`;
+
+function* oneWriter({ services, twoWriters, advice }: Story): Generator<string> {
+  for (const [service, seen] of Map.groupBy(twoWriters, (each) => each.service))
+    yield `${seen[0]!.nodes.join(" and ")} both had the disk of ${service}, for ${seconds(seen.at(-1)!.atS - seen[0]!.atS)}`;
+  for (const { name, secondWriter, lostWrites } of services) {
+    if (secondWriter !== undefined) yield `${name}: ${secondWriter}`;
+    const isGivenUp = advice.some((each) => each.givesUpData && each.services.includes(name));
+    if (lostWrites && !isGivenUp) yield `${name} lacks ${lostWrites} acknowledged writes`;
+  }
+}
+
+function* returnsInTime({ services, lacks }: Story): Generator<string> {
+  for (const { name, outages, allowedS, dueS, lostWrites } of services) {
+    const longestS = Math.max(0, ...outages.map(({ fromS, toS }) => toS - Math.max(fromS, dueS)));
+    if (longestS > allowedS)
+      yield `${name} was down for ${seconds(longestS)}, and at most ${seconds(allowedS)} were expected`;
+    if (lostWrites === null) yield `the data of ${name} could not be read`;
+  }
+  if (lacks.length > 0) yield `the cluster has not become whole again: ${lacks.join(", ")}`;
+}
+
+function* noHealthyReset({ resets, mayBeReset }: Story): Generator<string> {
+  for (const node of new Set(resets))
+    if (!mayBeReset.includes(node)) yield `${node} was reset, and the check had not named it`;
+}
+
+function* trueStatus(story: Story): Generator<string> {
+  for (const service of story.services) {
+    const lies = story.polls.flatMap((poll) => lieOf(poll, service, story) ?? []);
+    for (const [lie, same] of Map.groupBy(lies, (each) => each)) yield `${lie} (${same.length}×)`;
+  }
+  const isAlone = story.begunS.length === 1;
+  for (const { line, code, toS, mayFail, isTrue } of story.orders) {
+    const isOvertaken = story.begunS.slice(1).some((atS) => Math.abs(toS - atS) < NOTICE_S);
+    if (!isTrue && !isOvertaken) yield `'${line}' ended with 0, and has not had its effect`;
+    if (isAlone && code !== 0 && !mayFail)
+      yield `'${line}' ended with ${code} on a healthy cluster`;
+  }
+}
+
+function lieOf(
+  { node, fromS, atS, code, status }: Poll,
+  { name, id, outages }: ServiceStory,
+  story: Story,
+): string | undefined {
+  const said = status.services.find((each) => each.name === id);
+  if (said === undefined) return undefined;
+  const sinceS = fromS - NOTICE_S;
+  const isDown = outages.some((each) => each.fromS < sinceS && atS < each.toS);
+  // In maintenance nothing is monitored, and the status says so.
+  if (isDown && said.state === "running" && said.managed)
+    return `${node} said that ${name} serves, while its client got no answer`;
+  if (isDown && code === 0 && said.state !== "stopped")
+    return `the status on ${node} ended with 0, while ${name} was down`;
+  // A service is already out of service when its stop begins, and a client notices only its end.
+  const untilS = atS + NOTICE_S;
+  const isServed =
+    untilS < story.toS && !outages.some((each) => each.fromS < untilS && sinceS < each.toS);
+  if (isServed && said.state !== "running")
+    return `${node}${status.quorate ? "" : ", without quorum,"} said that ${name} is ${said.state}, while its client was served`;
+  return undefined;
+}
+
+function* trueDowntime({ services, reports, lacks }: Story): Generator<string> {
+  if (reports.length === 0 && lacks.length === 0) yield "no node has reported the availability";
+  for (const { name, id, outages } of services) {
+    const seenS = outages.reduce((sum, each) => sum + lengthOf(each), 0);
+    const slackS = Math.max(TOLERANCE.leastS, TOLERANCE.share * seenS);
+    const wrong = reports.flatMap(({ node, availability }) => {
+      const figures = availability.services.find((each) => each.name === id);
+      if (figures === undefined) return `${node} has no record of ${name}`;
+      const downS = (figures.plannedMs + figures.unplannedMs) / 1000;
+      const unknownS = figures.unknownMs / 1000;
+      return downS <= seenS + slackS && downS + unknownS >= seenS - slackS
+        ? []
+        : `${name} was down for ${seconds(seenS)}; ${node} reports ${seconds(downS)}, and ${seconds(unknownS)} as unknown`;
+    });
+    yield* wrong.slice(0, 1);
+  }
+}
+
+function* usefulAdvice({ advice }: Story): Generator<string> {
+  for (const { services, findings, typed, declined, hasHelped } of advice) {
+    if (hasHelped || declined.length > 0) continue;
+    const what = typed.length === 0 ? "printed no command" : `advised in vain: ${typed.join("; ")}`;
+    yield `${services.join(", ")} stayed down, and the status (${findings.join(" ")}) ${what}`;
+  }
+}
+
+/** In the order of their numbers. */
+export const QUESTIONS = [
+  { title: "one writer, and no lost write", ask: oneWriter },
+  { title: "back in time", ask: returnsInTime },
+  { title: "no healthy machine reset", ask: noHealthyReset },
+  { title: "a true status and true exit codes", ask: trueStatus },
+  { title: "a true downtime", ask: trueDowntime },
+  { title: "advice that helps", ask: usefulAdvice },
+];
+
+export interface Failure {
+  /** From 1 to 6. */
+  question: number;
+  text: string;
+}
+
+export function judge(story: Story): Failure[] {
+  return QUESTIONS.flatMap(({ ask }, at) =>
+    [...ask(story)].map((text) => ({ question: at + 1, text })),
+  );
+}

@@ -1,0 +1,190 @@
+/** Plays one sequence on a whole cluster, and gathers its story for the judge. */
+import type { Availability, Overview } from "../../../internal/reports/status/mod.ts";
+import { ensure } from "../harness/checks.ts";
+import { fencings } from "../harness/machines.ts";
+import { resets } from "../harness/watchdogs/hardware.ts";
+import { followAdvice } from "./advice.ts";
+import { answersOf, isServed } from "./clients.ts";
+import { FAILOVER_S, type Happening } from "./events/event.ts";
+import { allowedS, type Checked, mayBeReset, UNHARMED_S } from "./judge/expectations.ts";
+import { type Advice, outagesOf, type Span, type Story } from "./judge/story.ts";
+import type { Sequence } from "./sequences.ts";
+import type { Service } from "./services.ts";
+import { targetOf } from "./targets.ts";
+import type { Watch } from "./watch.ts";
+import { makeWhole } from "./whole.ts";
+import { nowS, sleepS, type World, within } from "./world.ts";
+
+/** How long an event with an end lasts at least, unless its row says otherwise. The cluster has noticed it by then. */
+const LASTS_S = 20;
+/** The same for an event that is over by itself. */
+const ECHO_S = 12;
+/** The length of a sequence without events. */
+const QUIET_S = 60;
+/** After the repair of overlapping events, a service is due within this time. */
+const REPAIRED_S = 2 * FAILOVER_S;
+
+export class Play {
+  readonly #world: World;
+  readonly #watch: Watch;
+  /** By service: the writes whose loss an earlier sequence has reported. */
+  readonly #lost = new Map<string, Set<string>>();
+
+  constructor(world: World, watch: Watch) {
+    this.#world = world;
+    this.#watch = watch;
+  }
+
+  async play(sequence: Sequence, before: Overview): Promise<Story> {
+    const [world, watch] = [this.#world, this.#watch];
+    const checked = (await world.ask<Checked>(world.desk(), "muster check"))?.json;
+    ensure(checked?.failures !== undefined, "muster check has not answered");
+    const happenings = sequence.map(({ event, suffix, afterS }): Happening => {
+      return { event, afterS, target: targetOf(world, suffix, before) };
+    });
+    const allowed = ({ id }: Service): number[] =>
+      happenings.map((each) => allowedS(each, id, checked, before));
+    const [watchdogsBefore, devicesBefore] = [resets().length, fencings().length];
+    // `muster availability` takes whole seconds.
+    const fromS = Math.ceil(nowS());
+    await sleepS(fromS + 0.5 - nowS());
+    watch.forget();
+    world.orders = [];
+    const troubles: string[] = [];
+    const begunS = await this.#begin(happenings, troubles);
+    const patienceS = Math.max(
+      FAILOVER_S,
+      ...world.services.flatMap(allowed).filter(Number.isFinite),
+    );
+    const advice = await this.#hold(happenings, begunS.at(-1) ?? fromS, patienceS + 10);
+    await this.#end(happenings, troubles);
+    const repairedS = nowS();
+    if (!(await within(REPAIRED_S, () => this.#down(world.services).length === 0)))
+      advice.push(await followAdvice(world, () => this.#down(world.services)));
+    const lacks = await makeWhole(world, watch);
+    const period = { fromS, toS: Math.floor(nowS()) };
+    const isAlone = happenings.length <= 1;
+    const isDueAtOnce = isAlone && !happenings[0]?.event.stopsServices;
+    const services = world.services.map(async (service) => ({
+      name: service.name,
+      id: service.id,
+      outages: outagesOf(answersOf(service), service.everyS, period),
+      allowedS: isAlone ? (allowed(service)[0] ?? UNHARMED_S) : REPAIRED_S,
+      dueS: isDueAtOnce ? fromS : repairedS,
+      secondWriter: service.secondWriter?.(answersOf(service).filter(({ atS }) => atS > fromS)),
+      lostWrites: await this.#lostWrites(service),
+    }));
+    return {
+      ...period,
+      begunS,
+      services: await Promise.all(services),
+      twoWriters: watch.twoWriters,
+      resets: [
+        ...resets().slice(watchdogsBefore),
+        ...fencings()
+          .slice(devicesBefore)
+          .map((line) => line.split(" ")[1]!),
+      ],
+      mayBeReset: mayBeReset(happenings, world.cluster, checked),
+      polls: watch.polls,
+      orders: world.orders,
+      advice,
+      lacks: [...troubles, ...lacks],
+      reports: await this.#reports(period),
+    };
+  }
+
+  /** An event does not wait for the one before it. Returns when each began. */
+  async #begin(happenings: Happening[], troubles: string[]): Promise<number[]> {
+    const world = this.#world;
+    const [begunS, running]: [number[], Promise<unknown>[]] = [[], []];
+    for (const { event, target, afterS } of happenings) {
+      await sleepS(afterS);
+      world.tell(`--- ${event.name} begins on ${target.nodes}`);
+      begunS.push(nowS());
+      if (event.harm !== undefined) world.away.push(...target.nodes);
+      running.push(
+        event.begin(world, target).catch((error: Error) => troubles.push(error.message)),
+      );
+    }
+    await Promise.all(running);
+    // A machine that returns by itself is as good as any other.
+    for (const each of happenings) if (each.event.end === undefined) this.#giveBack(each);
+    return begunS;
+  }
+
+  /** Lets the cluster deal with the events. If a service stays down although it has a node, the status has to help. */
+  async #hold(happenings: Happening[], lastS: number, patienceS: number): Promise<Advice[]> {
+    const world = this.#world;
+    const lasting = happenings.map(({ event }) => event.lastsS ?? (event.end ? LASTS_S : ECHO_S));
+    await sleepS(lastS + (lasting.length === 0 ? QUIET_S : Math.max(...lasting)) - nowS());
+    if (happenings.some(({ event }) => event.stopsServices)) return [];
+    const isIntact = (node: string): boolean => world.isIntact(node);
+    const down = (): string[] =>
+      world.cluster.members.some(isIntact)
+        ? this.#down(world.services.filter((each) => world.nodesOf(each).some(isIntact)))
+        : [];
+    const isSettled = (): boolean =>
+      down().length === 0 &&
+      !this.#watch.latest(lastS)?.nodes.some(({ state, spared }) => state === "unclean" && !spared);
+    await within(Math.max(LASTS_S, lastS + patienceS - nowS()), isSettled);
+    return down().length === 0 ? [] : [await followAdvice(world, down)];
+  }
+
+  /** The machines are repaired first, since a command needs a cluster. */
+  async #end(happenings: Happening[], troubles: string[]): Promise<void> {
+    const world = this.#world;
+    const end = async (each: Happening): Promise<void> => {
+      if (each.event.end === undefined) return;
+      world.tell(`--- ${each.event.name} ends`);
+      await each.event
+        .end(world, each.target)
+        .catch((error: Error) => troubles.push(error.message));
+      this.#giveBack(each);
+    };
+    const isRepair = ({ event }: Happening): boolean => event.harm !== undefined || !event.types;
+    const [repairs, commands] = [
+      happenings.filter(isRepair),
+      happenings.filter((each) => !isRepair(each)),
+    ];
+    await Promise.all(repairs.map(end));
+    const sinceS = nowS();
+    if (repairs.length > 0 && commands.length > 0)
+      await within(FAILOVER_S, () => this.#watch.latest(sinceS)?.quorate);
+    for (const each of commands.reverse()) await end(each);
+  }
+
+  #giveBack({ event, target }: Happening): void {
+    const { away } = this.#world;
+    if (event.harm !== undefined)
+      for (const node of target.nodes) away.splice(away.indexOf(node), 1);
+  }
+
+  #down(services: Service[]): string[] {
+    return services.filter((each) => !isServed(each, 2)).map(({ name }) => name);
+  }
+
+  async #lostWrites(service: Service): Promise<number | null> {
+    if (service.stored === undefined) return 0;
+    const acknowledged = answersOf(service).map(({ number }) => number);
+    const [node] = this.#world.holders(service);
+    const read = node === undefined ? null : await this.#world.run(node, service.stored, 60);
+    if (read?.code !== 0) return null;
+    const [stored, known] = [new Set(read.out.split("\n")), this.#lost.get(service.name)];
+    const lost = new Set(acknowledged.filter((number) => !stored.has(number)));
+    this.#lost.set(service.name, lost);
+    return lost.difference(known ?? new Set()).size;
+  }
+
+  async #reports({ fromS, toS }: Span): Promise<Story["reports"]> {
+    const world = this.#world;
+    const iso = (atS: number): string => `${new Date(atS * 1000).toISOString().slice(0, 19)}Z`;
+    const line = `muster availability --from ${iso(fromS)} --to ${iso(toS)}`;
+    const reports = world.cluster.members.map(async (node) => {
+      const availability = (await world.ask<Availability>(node, line))?.json;
+      const status = await world.status(node);
+      return availability?.services && status ? [{ node, availability, status }] : [];
+    });
+    return (await Promise.all(reports)).flat();
+  }
+}

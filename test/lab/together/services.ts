@@ -1,0 +1,123 @@
+/** The table of services. All run on each cluster at once, and each has a busy client. */
+import { peek } from "../harness/machines.ts";
+import { shareDisk } from "../harness/shared-disk.ts";
+import type { Answer } from "./judge/story.ts";
+import type { World } from "./world.ts";
+
+export interface Service {
+  /** In the names of events, as in `move:site`, and the function in services/clients.py. */
+  name: string;
+  /** What muster calls it. */
+  id: string;
+  /** What follows `muster example`, without the address and the nodes. */
+  example: string;
+  /** The last number of its floating address. */
+  host?: number;
+  /** It has no data, and may run twice. */
+  isStateless?: true;
+  /** The time between two answers of a healthy service. */
+  everyS: number;
+  /** What the guide asks for before `muster apply`, apart from that in services/root.sh. */
+  prepare?: (world: World, nodes: string[]) => Promise<unknown>;
+  /** A shell line that sends the signal to its processes on a node. */
+  signal?: (name: string) => string;
+  /** A shell line that prints the numbers of the writes that the serving node has. */
+  stored?: string;
+  /** Whether the node can write to its data now. It starts no process, since it is asked five times a second. */
+  canWrite?: (node: string) => boolean;
+  /** A second writer, as far as the answers show one. */
+  secondWriter?: (answers: Answer[]) => string | undefined;
+  /** A file of its settings, with a line that works and one that does not. */
+  settings?: { file: string; good: string; typo: string };
+}
+
+/** Debian's packages in the machines' root. */
+export const PACKAGES =
+  "resource-agents fence-agents-common adduser haproxy nginx php-fpm php-mysql mariadb-server postgresql python3 curl kmod e2fsprogs libfaketime";
+
+const SITE_DISK = "/dev/site";
+const PSQL = "cd /; setpriv --reuid postgres /usr/lib/postgresql/17/bin/psql -XqAtc";
+
+export const SERVICES: Service[] = [
+  {
+    name: "web",
+    id: "haproxy",
+    example: "haproxy check=http://localhost/",
+    host: 100,
+    isStateless: true,
+    everyS: 0.2,
+    signal: (name) => `systemctl kill --signal=${name} haproxy`,
+    settings: { file: "/etc/haproxy/haproxy.cfg", good: "  maxconn 900", typo: "  maxcon 900" },
+  },
+  {
+    name: "site",
+    id: "mariadb",
+    example: `service unit=mariadb,php8.4-fpm,nginx data=disk device=${SITE_DISK} directory=/var/lib/mysql,/srv/shop check=none,none,http://localhost:8080/add.php?n=0`,
+    host: 101,
+    everyS: 0.2,
+    prepare: fillSiteDisk,
+    signal: (name) => `systemctl kill --signal=${name} mariadb`,
+    stored: "curl -fsm 30 http://localhost:8080/all.php",
+    canWrite: (node) => peek(node, "mounts")?.includes(`${SITE_DISK} `) === true,
+    settings: {
+      file: "/etc/mysql/mariadb.conf.d/90-cluster.cnf",
+      good: "max_connections = 200",
+      typo: "max_conections = 200",
+    },
+  },
+  {
+    name: "database",
+    id: "postgres",
+    example: "postgresql",
+    host: 102,
+    everyS: 0.2,
+    prepare: (world, [first]) =>
+      world.must(
+        first!,
+        `pg_ctlcluster 17 main start
+        ${PSQL} 'create user app; create table written (n int); grant all on written to app'
+        pg_ctlcluster 17 main stop`,
+      ),
+    signal: (name) =>
+      `main=$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid); kill -${name} $main $(pgrep -P $main)`,
+    stored: `${PSQL} 'select n from written'`,
+    secondWriter: writeOnOlderTimeline,
+  },
+  {
+    name: "timer",
+    id: "billing",
+    example: "service unit=billing.timer data=none",
+    everyS: 2,
+    secondWriter: runsByTurns,
+  },
+];
+
+async function fillSiteDisk(world: World, [first]: string[]): Promise<void> {
+  await shareDisk(world.machines, SITE_DISK);
+  await world.must(
+    first!,
+    `systemctl start mariadb
+    mariadb -e "create database shop; create table shop.orders (n int primary key); grant all on shop.* to shop@localhost identified by 'shop'"
+    systemctl stop mariadb; install -d -o www-data /srv/shop/uploads
+    mount ${SITE_DISK} /mnt; cp -a --parents /var/lib/mysql /srv/shop /mnt; umount /mnt`,
+  );
+}
+
+/** Each promotion begins a timeline. No primary may take a write once its successor has acknowledged one. */
+function writeOnOlderTimeline(answers: Answer[]): string | undefined {
+  const firsts = [...Map.groupBy(answers, ({ writer }) => writer).values()].map(([one]) => one!);
+  const late = answers.find(({ writer, sentS }) =>
+    firsts.some((first) => Number(first.writer) > Number(writer) && first.atS < sentS),
+  );
+  return late && `write ${late.number} was acknowledged by the former primary`;
+}
+
+/** A move away and back takes longer than one period of the timer. */
+function runsByTurns(answers: Answer[]): string | undefined {
+  const at = answers.findIndex((first, i) => {
+    const [second, third] = [answers[i + 1], answers[i + 2]];
+    const isBack = third?.writer === first.writer && third.atS - first.atS < 3;
+    return isBack && second!.writer !== first.writer;
+  });
+  return at < 0 ? undefined : `${answers[at]!.writer} and ${answers[at + 1]!.writer} both ran it`;
+}

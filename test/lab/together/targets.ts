@@ -1,0 +1,40 @@
+/** The suffixes of events, as in `cut:primary`. They are looked up once, when a sequence begins. */
+import type { Overview } from "../../../internal/reports/status/mod.ts";
+import { type Cluster, nodesOf } from "./clusters.ts";
+import type { Target } from "./events/event.ts";
+import { SERVICES, type Service } from "./services.ts";
+import type { World } from "./world.ts";
+
+/** The suffixes that stand for machines whatever runs where. A node's name is one too. */
+const FIXED: Record<string, (cluster: Cluster) => string[]> = {
+  all: nodesOf,
+  remote: ({ remotes = [] }) => remotes.slice(-1),
+  arbitrator: ({ arbitrator }) => (arbitrator ? [arbitrator] : []),
+  spare: ({ spare }) => (spare ? [spare] : []),
+};
+
+const serviceOf = (suffix: string): Service | undefined =>
+  SERVICES.find(({ name }) => name === (suffix === "primary" ? "database" : suffix));
+
+export function hasTarget(cluster: Cluster, suffix: string): boolean {
+  const service = serviceOf(suffix === "standby" ? "primary" : suffix);
+  if (service !== undefined) return service.isStateless === true || !cluster.isStateless;
+  const nodes = FIXED[suffix]?.(cluster) ?? nodesOf(cluster).filter((node) => node === suffix);
+  return suffix === "dc" || nodes.length > 0;
+}
+
+export const placeOf = ({ id }: Service, { services }: Overview): string | undefined =>
+  services.find(({ name }) => name === id)?.servesOn[0];
+
+export function targetOf(world: World, suffix: string, status: Overview): Target {
+  const isStandby = suffix === "standby";
+  const service = serviceOf(isStandby ? "primary" : suffix) ?? world.services[0]!;
+  const place = placeOf(service, status)!;
+  const others = world.nodesOf(service).filter((node) => node !== place);
+  // Each move takes the next node, so that a service visits all of them.
+  const other = others.find((node) => node > place) ?? others[0]!;
+  const named =
+    suffix === "dc" ? status.dc! : isStandby ? other : serviceOf(suffix) ? place : suffix;
+  const nodes = FIXED[suffix]?.(world.cluster) ?? [named];
+  return { nodes, node: nodes[0]!, service, other };
+}
