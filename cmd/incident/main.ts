@@ -8,6 +8,7 @@ import {
 } from "../../internal/command-support/program/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
 import { say } from "../../internal/foundations/messages/mod.ts";
+import { recordInPassing } from "../../internal/operations/availability/mod.ts";
 import {
   allParts,
   engineName,
@@ -19,6 +20,7 @@ import {
   saveIncident,
 } from "../../internal/operations/incident/mod.ts";
 import { lastLines } from "../../internal/operations/service-output/mod.ts";
+import { RecordedOutages } from "../../internal/reports/availability/mod.ts";
 import {
   changeHistory,
   eventLines,
@@ -154,6 +156,15 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
   );
   if ((await engineName()) === null) facts.remarks.push(say("not-running-here"));
   const timeline = timelineOf(facts, sinceMs);
+  if (timeline.outages.length > 0) {
+    // An outage that is listed can have begun before the period.
+    const fromMs = Math.min(...timeline.outages.map(({ atMs }) => atMs)) - 60_000;
+    const record = new RecordedOutages(
+      await recordInPassing({ fromMs, toMs: nowMs }, true),
+      own.cib,
+    );
+    for (const outage of timeline.outages) outage.services = record.ofServices(outage.absences);
+  }
   if (json) return printJson(timeline);
   print(outageLines(timeline, nowMs));
   const failures = facts.operations

@@ -58,7 +58,7 @@ export { memberRuleInput } from "./member-rules.ts";
 export * from "./mistakes/mod.ts";
 export { pathList } from "./mistakes/settings.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
-export { needsIn } from "./needs.ts";
+export { needsIn, resourcesIn } from "./needs.ts";
 export { recordedNodeName } from "./node-name.ts";
 export {
   activeBeforeHistoryLoss,

@@ -163,7 +163,7 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   "down-unseen": "{node} 宕机时没有其他节点察觉（停电？）；到它重新启动为止的时间未计入下方数据",
   booted: "{node} 在崩溃或被隔离后重新启动；中断时间从启动时算起，其他节点可能有更多信息",
   "all-reset": "所有节点曾同时宕机，{nodes} 是被看门狗重启的：{reason}",
-  "power-cut": "所有节点曾同时宕机，可能是因为停电；中断时间仅从启动时算起",
+  "power-cut": "所有节点曾同时宕机，可能是因为停电",
   "declared-lost": "{duration} 后被判定为失联",
   "reset-by-pill": "SBD 因收到 {sender} 的毒丸消息而将其复位",
   "node-reset": "看门狗重启了 {node}：{reason}",

@@ -172,8 +172,7 @@ export const ENGLISH = {
   booted:
     "{node} booted after a crash or a fencing; the outages shown are counted only from that boot, and another node's timeline may show when they began",
   "all-reset": "all nodes were down at once, and the watchdog had reset {nodes}: {reason}",
-  "power-cut":
-    "all nodes were down at once, probably because of a power cut; the outages are counted only from the boot",
+  "power-cut": "all nodes were down at once, probably because of a power cut",
   "declared-lost": "declared lost after {duration}",
   "reset-by-pill": "SBD reset it for a poison pill from {sender}",
   "node-reset": "the watchdog reset {node}: {reason}",

@@ -110,7 +110,8 @@ function recentLines({ recent = [] }: Overview, { rows, localOffset }: Screen): 
   if (recent.length === 0) return [];
   const count = recent.length === 1 ? "1 incident" : `${recent.length} incidents`;
   const shown = recent.slice(0, Math.min(MOST_INCIDENTS, Math.max(1, rows / 16)));
-  const lines = shown.flatMap(({ atMs, cause, absences, messages }) => {
+  const lines = shown.flatMap(({ atMs, cause, messages, ...down }) => {
+    const absences = down.services ?? down.absences;
     const wasOut = ["no-quorum", "node-reset"].includes(messages?.cause.code ?? "");
     const offset = localOffset?.(Math.floor(atMs / 1000)) ?? 0;
     const downtimes = absences.slice(0, MOST_DOWNTIMES).map(downtimeText);

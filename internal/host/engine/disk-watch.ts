@@ -4,7 +4,8 @@ import { join } from "node:path";
 import type { Clock } from "../../foundations/ports/mod.ts";
 import { inClusterFolder, openToAppend, withDescriptor } from "../files/regular-file.ts";
 
-const PROBE_MS = 30_000;
+/** The last probe also dates a power cut, so this is the error of that outage's length. */
+const PROBE_MS = 5_000;
 const HUNG_MS = 15_000;
 const HUNG = `its disk has not completed a write for more than ${HUNG_MS / 1000} s`;
 

@@ -5,7 +5,6 @@ import { callersReadAccess } from "../../command-support/cluster/mod.ts";
 import { askNode } from "../../command-support/peers/mod.ts";
 import { type Lanes, MONTHS_KEPT, printLanes } from "../../reports/availability/mod.ts";
 import { type Availability, Problem, type RecordRequest } from "../../reports/status/mod.ts";
-import { otherMembers } from "../incident/mod.ts";
 import { lanesIn, type Period, readMonths } from "./files.ts";
 import { latestLanes, thoroughWitness } from "./own.ts";
 
@@ -37,7 +36,7 @@ export async function ownRecord({
 export async function askOthers(
   period: Period,
   withLatest: boolean,
-  timeoutMs: number,
+  nodes: [node: string, timeoutMs: number][],
 ): Promise<{ lanes: Lanes; unanswered: Availability["unanswered"] }> {
   const known = [...readMonths(period).values()].map(digestOf);
   const unanswered: Availability["unanswered"] = [];
@@ -51,7 +50,7 @@ export async function askOthers(
       });
     return texts ?? [];
   };
-  const answers = await Promise.all((await otherMembers(timeoutMs)).map(ask));
+  const answers = await Promise.all(nodes.map(ask));
   unanswered.sort((a, b) => a.node.localeCompare(b.node));
   return { lanes: lanesIn(answers.flat()), unanswered };
 }

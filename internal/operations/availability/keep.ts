@@ -2,6 +2,7 @@
 
 import { readOverview } from "../../command-support/cluster/mod.ts";
 import { DOUBT_MS, observe } from "../../reports/availability/mod.ts";
+import { otherMembers } from "../incident/mod.ts";
 import { askOthers } from "./exchange.ts";
 import { addToMonths, readPosition, writePosition } from "./files.ts";
 import { thoroughWitness } from "./own.ts";
@@ -17,7 +18,11 @@ export async function keepRecord(): Promise<boolean> {
   // In this order, a crash in between only makes the next run add the same again.
   addToMonths(lanes, Date.now());
   writePosition(position);
-  const others = await askOthers({ fromMs: 0, toMs: Date.now() }, false, PEER_MS);
+  const others = await askOthers(
+    { fromMs: 0, toMs: Date.now() },
+    false,
+    await otherMembers(PEER_MS),
+  );
   addToMonths(others.lanes, Date.now());
   return true;
 }

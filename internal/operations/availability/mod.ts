@@ -2,4 +2,4 @@
 export { ownRecord } from "./exchange.ts";
 export { keepRecord } from "./keep.ts";
 export { quickLanes } from "./own.ts";
-export { readAvailability, readHistory } from "./read.ts";
+export { readAvailability, readHistory, recordInPassing } from "./read.ts";

@@ -3,7 +3,14 @@
 import { callersReadAccess } from "../../command-support/cluster/mod.ts";
 import { lastProbeMs } from "../../host/engine/mod.ts";
 import { Paths, underRoot } from "../../host/os/mod.ts";
-import { clip, type Lanes, merge, observe, type Witness } from "../../reports/availability/mod.ts";
+import {
+  clip,
+  type Lanes,
+  merge,
+  observe,
+  settled,
+  type Witness,
+} from "../../reports/availability/mod.ts";
 import type { Overview } from "../../reports/status/mod.ts";
 import { timelineFactsOf } from "../../reports/timeline/mod.ts";
 import { engineName, type Logged, readLogs, recentPart } from "../incident/mod.ts";
@@ -44,7 +51,8 @@ export async function quickLanes(
   try {
     const logged = await readLogs(seenFrom, unkeptSinceMs());
     const latest = logged === null ? [] : [latestLanes(witnessOf(logged, engine === "running"))];
-    return clip(merge([lanesIn(readMonths(period).values()), ...latest]), period);
+    // Only the files have what the other nodes saw.
+    return clip(merge([settled(lanesIn(readMonths(period).values())), ...latest]), period);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "EACCES") return null;
     throw error;

@@ -9,6 +9,7 @@ import {
   namesIn,
   printLanes,
   reportOf,
+  settled,
 } from "../../reports/availability/mod.ts";
 import {
   type Availability,
@@ -16,13 +17,42 @@ import {
   type History,
   Problem,
 } from "../../reports/status/mod.ts";
+import { otherMembers } from "../incident/mod.ts";
 import { askOthers, requireWholeView } from "./exchange.ts";
-import { lanesIn, readMonths } from "./files.ts";
+import { lanesIn, type Period, readMonths } from "./files.ts";
 import { latestLanes, thoroughWitness } from "./own.ts";
 
 const USUAL_MS = 30 * 86_400_000;
 /** After many faults, a node needs a second of processor time, which a busy one gets slowly. */
 const PEER_MS = 30_000;
+/** Whoever has asked for something else does not wait longer for the record. */
+const IN_PASSING_MS = 3_000;
+
+async function recordOfAll(
+  period: Period,
+  nodes: [node: string, timeoutMs: number][],
+): Promise<{ lanes: Lanes; unanswered: Availability["unanswered"]; xml: string | null }> {
+  const [{ lanes: others, unanswered }, witness] = await Promise.all([
+    askOthers(period, true, nodes),
+    thoroughWitness(),
+  ]);
+  const all = merge([latestLanes(witness), lanesIn(readMonths(period).values()), others]);
+  return { lanes: clip(settled(all), period), unanswered, xml: witness.records.cib };
+}
+
+/**
+ * The record for the status and the timeline. With `withLatest`, it has what the present nodes have not stored yet.
+ * It is empty if the caller may not read it.
+ */
+export async function recordInPassing(period: Period, withLatest: boolean): Promise<Lanes> {
+  try {
+    if (!withLatest) return clip(settled(lanesIn(readMonths(period).values())), period);
+    return (await recordOfAll(period, await otherMembers(IN_PASSING_MS, true))).lanes;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EACCES") return new Map();
+    throw error;
+  }
+}
 
 /** The report has the services that are configured now, and then those that were deleted during or after the period. */
 export async function readAvailability(
@@ -38,16 +68,11 @@ export async function readAvailability(
       "The period has not begun, or ends before it begins",
       "Name an earlier beginning.",
     );
-  const [others, witness] = await Promise.all([
-    askOthers(period, true, PEER_MS),
-    thoroughWitness(),
-  ]);
-  const own = [latestLanes(witness), lanesIn(readMonths(period).values())];
-  const lanes = clip(merge([...own, others.lanes]), period);
-  const cib = parseXml(witness.records.cib ?? "");
+  const { lanes, unanswered, xml } = await recordOfAll(period, await otherMembers(PEER_MS));
+  const cib = parseXml(xml ?? "");
   const present = cib.ok ? servicesOf(cib.value).map(({ name }) => name) : [];
   const names = [...new Set([...present, ...namesIn(lanes, "service").sort()])];
-  return { report: { ...reportOf(lanes, names, period), unanswered: others.unanswered }, lanes };
+  return { report: { ...reportOf(lanes, names, period), unanswered }, lanes };
 }
 
 export async function readHistory(request: AvailabilityRequest): Promise<History> {

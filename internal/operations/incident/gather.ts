@@ -77,13 +77,14 @@ async function ownName({ log, events = [], clock }: Omit<Part, "node">): Promise
 /** The cluster nodes beside this one, each with the time that it gets for an answer. Nobody waits long for one that is out. */
 export async function otherMembers(
   timeoutMs: number,
+  onlyPresent = false,
 ): Promise<[node: string, timeoutMs: number][]> {
   const info = await callEngine("info", {}, { timeoutMs: ENGINE_MS }).catch(() => null);
   const self = info?.ok ? info.value.nodeName : await ownName(await collectBackTo(Date.now()));
   const isIn = (node: string): boolean =>
     info?.ok === true && info.value.peers.some(({ name, member }) => name === node && member);
   return configuredNodes()
-    .filter((node) => node !== self)
+    .filter((node) => node !== self && (!onlyPresent || isIn(node)))
     .map((node) => [node, isIn(node) ? timeoutMs : ABSENT_MS]);
 }
 

@@ -21,6 +21,6 @@ export {
   recentParts,
 } from "./gather.ts";
 export { packPart } from "./pack.ts";
-export { type Logged, lastIncidents, readIncidents, readLogs } from "./recent.ts";
+export { incidentsIn, type Logged, lastIncidents, readIncidents, readLogs } from "./recent.ts";
 export { partsOf } from "./sandbox.ts";
 export { saveIncident } from "./save.ts";

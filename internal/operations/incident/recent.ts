@@ -47,7 +47,15 @@ export async function readIncidents(
   untilMs?: number,
 ): Promise<Incident[] | null> {
   const logged = await readLogs(node, sinceMs);
-  if (logged === null) return null;
+  return logged && incidentsIn(logged, sinceMs, untilMs);
+}
+
+/** The same, of logs that have been read. */
+export async function incidentsIn(
+  logged: Logged,
+  sinceMs: number,
+  untilMs?: number,
+): Promise<Incident[]> {
   const incidents = incidentsOf(logged.facts, sinceMs, untilMs);
   if (incidents.length === 0) return [];
   // An agent's reason for a failure may quote a password.

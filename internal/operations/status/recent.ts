@@ -1,8 +1,10 @@
 /** Adds the incidents of the last 24 hours to an overview. */
 
 import { callersReadAccess } from "../../command-support/cluster/mod.ts";
+import type { Lanes } from "../../reports/availability/mod.ts";
 import type { Overview } from "../../reports/status/mod.ts";
-import { readIncidents } from "../incident/mod.ts";
+import { lastRunOf } from "../../reports/timeline/mod.ts";
+import { incidentsIn, readLogs } from "../incident/mod.ts";
 
 const DAY_MS = 86_400_000;
 const DAYS = 30;
@@ -11,24 +13,65 @@ const MOST_ABSENCES = 50;
 /** Reading the logs takes time, so it waits until a failover has come to rest. */
 const SETTLED_MS = 1_500;
 const REREAD_MS = 600_000;
+/** Within two rounds of upkeep, the files of every node have what any node has seen. */
+const UNSHARED_MS = 2_100_000;
+
+interface Past {
+  recent: Overview["recent"];
+  /** The record of the last days, if the other nodes have been asked for it. */
+  shared?: Lanes;
+}
 
 export async function withRecent(overview: Overview): Promise<Overview> {
-  return { ...overview, recent: await readRecent(overview) };
+  return { ...overview, recent: (await readPast(overview, 1)).recent };
 }
 
-async function readRecent({ seenFrom, engine }: Overview): Promise<Overview["recent"]> {
+async function readPast(overview: Overview, days: number): Promise<Past> {
+  const { seenFrom, engine } = overview;
   // Logs can tell of anything in the CIB.
-  if (engine === "hidden" || (await callersReadAccess()) === "partial") return undefined;
-  const incidents = await readIncidents(seenFrom, Date.now() - DAY_MS);
-  return incidents
-    ?.slice(-MOST_INCIDENTS)
+  if (engine === "hidden" || (await callersReadAccess()) === "partial")
+    return { recent: undefined };
+  const [nowMs, sinceMs] = [Date.now(), Date.now() - DAY_MS];
+  const logged = await readLogs(seenFrom, sinceMs);
+  if (logged === null) return { recent: undefined };
+  const own = await incidentsIn(logged, sinceMs);
+  const run = lastRunOf(logged.facts);
+  const lastMs = Math.max(
+    run?.endedMs ? run.nextMs : 0,
+    ...own.flatMap(({ atMs, absences }) => [atMs, ...absences.map(({ toMs }) => toMs ?? 0)]),
+  );
+  // This node has seen no fault, and has not been out.
+  if (lastMs < sinceMs) return { recent: [] };
+  const asks = lastMs > nowMs - UNSHARED_MS && isAtRest(overview);
+  const { recordInPassing } = await import("../availability/mod.ts");
+  const { RecordedOutages } = await import("../../reports/availability/mod.ts");
+  const lanes = await recordInPassing({ fromMs: nowMs - days * DAY_MS, toMs: nowMs }, asks);
+  const recent = new RecordedOutages(lanes, logged.part.cib)
+    .complete(own, sinceMs)
+    .slice(-MOST_INCIDENTS)
     .reverse()
-    .map((incident) => ({ ...incident, absences: incident.absences.slice(0, MOST_ABSENCES) }));
+    .map(({ absences, services = [], ...incident }) => ({
+      ...incident,
+      absences: absences.slice(0, MOST_ABSENCES),
+      services: services.slice(0, MOST_ABSENCES),
+    }));
+  return { recent, ...(asks && { shared: lanes }) };
 }
 
-async function readDays(overview: Overview): Promise<Overview["days"]> {
+/** During a failover, the status waits for no other node. */
+function isAtRest({ engine, quorate, nodes, services }: Overview): boolean {
+  return (
+    engine === "running" &&
+    quorate &&
+    nodes.every(({ state }) => state !== "unclean") &&
+    services.every(({ state }) => state !== "down")
+  );
+}
+
+async function readDays(overview: Overview, shared?: Lanes): Promise<Overview["days"]> {
   const period = { fromMs: Date.now() - DAYS * DAY_MS, toMs: Date.now() };
-  const lanes = await (await import("../availability/mod.ts")).quickLanes(overview, period);
+  const lanes =
+    shared ?? (await (await import("../availability/mod.ts")).quickLanes(overview, period));
   if (lanes === null) return undefined;
   const { figuresOf, laneKey, shareOf, stripOf } = await import(
     "../../reports/availability/mod.ts"
@@ -55,7 +98,8 @@ export function followRecent(): (overview: Overview) => Promise<Overview> {
       now.atMs - read.atMs > REREAD_MS ||
       (seen.atMs > read.atMs && now.atMs - seen.atMs > SETTLED_MS);
     if (isDue) {
-      past = { recent: await readRecent(overview), days: await readDays(overview) };
+      const { recent, shared } = await readPast(overview, DAYS);
+      past = { recent, days: await readDays(overview, shared) };
       read = now;
     }
     return { ...overview, ...past };

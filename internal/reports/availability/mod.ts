@@ -1,6 +1,7 @@
 /** How available each service was: every node's own observations, their merger, and the figures. */
 export { csvOf } from "./csv.ts";
 export { observe, type Witness } from "./observe.ts";
+export { RecordedOutages } from "./recorded-outages.ts";
 export {
   figuresOf,
   outagesIn,
@@ -21,6 +22,7 @@ export {
   namesIn,
   rounded,
   type Span,
+  settled,
 } from "./spans.ts";
 export {
   byMonth,

@@ -4,6 +4,7 @@
  */
 import { say } from "../../foundations/messages/mod.ts";
 import { showsUp } from "../timeline/mod.ts";
+import { BlindTimes } from "./blind-times.ts";
 import { type Hole, holesOf } from "./holes.ts";
 import { isWatched, type Position, type Scene, setupAt, turnsOf } from "./scene.ts";
 import { type Role, roleKey, type ServiceSetup } from "./setups.ts";
@@ -14,6 +15,7 @@ const STOPPED = say("availability.stopped");
 export class ServiceLanes {
   readonly #scene: Scene;
   readonly #holes: Map<string, Hole[]>;
+  readonly #blind: BlindTimes;
   /** By role: when it came up, or was found, on which node. */
   readonly #arrivals: Map<string, { atMs: number; node: string }[]>;
   readonly #earlierPlaces: Map<string, string>;
@@ -21,6 +23,7 @@ export class ServiceLanes {
   constructor(scene: Scene) {
     this.#scene = scene;
     this.#holes = holesOf(scene);
+    this.#blind = new BlindTimes(scene);
     this.#earlierPlaces = new Map(scene.before.places);
     const found = scene.watches.flatMap(({ fromMs, found: seen }) =>
       (seen?.instances ?? []).map((instance) => ({ ...instance, atMs: fromMs })),
@@ -41,7 +44,7 @@ export class ServiceLanes {
       ...(this.#holes.get(key) ?? []).flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
       ...(this.#arrivals.get(key) ?? []).map(({ atMs }) => atMs),
     ]);
-    return laneFrom([...turnsOf(this.#scene), ...moments], period, (ms) =>
+    return laneFrom([...turnsOf(this.#scene), ...this.#blind.turns(), ...moments], period, (ms) =>
       this.#conditionAt(name, ms),
     );
   }
@@ -73,12 +76,17 @@ export class ServiceLanes {
     const worst = worstOf(missing);
     if (missing.length > 0 && worst === null) return null;
     const node = this.#placeAt(name, service, atMs);
-    if (
-      service.isUnwatched ||
-      setup.nodes.get(node ?? "")?.maintenance ||
-      !isWatched(this.#scene, atMs)
-    )
+    if (service.isUnwatched || setup.nodes.get(node ?? "")?.maintenance)
       return { state: "unknown" };
+    const isOwn = node === this.#scene.facts.clock.node;
+    const resources = service.roles.map(({ resource }) => resource);
+    if (worst === null && isOwn && this.#blind.livedOn(atMs, resources))
+      return { state: "serving", node, livedOn: true };
+    if (!isWatched(this.#scene, atMs))
+      return {
+        state: "unknown",
+        cause: service.isStopped ? undefined : this.#blind.causeAt(atMs, worst),
+      };
     if (worst === null) return { state: "serving", node };
     // Once it is stopped, nobody expects it to serve, whatever took it down.
     return service.isStopped && worst.state === "unplanned"

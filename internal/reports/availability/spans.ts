@@ -10,9 +10,12 @@ export interface Condition {
   state: State;
   /** Where a service served; absent for one that serves on several nodes. */
   node?: string | undefined;
+  /** With `unknown`: a node without quorum took it to be down for this reason. See {@link settled}. */
   cause?: Message | undefined;
   /** Only the order of events speaks for the cause. */
   isGuess?: boolean | undefined;
+  /** It served on the recording node, which the others had lost. That beats the outage that they saw. */
+  livedOn?: boolean | undefined;
 }
 
 export interface Span extends Condition {
@@ -76,7 +79,9 @@ function append(lane: Lane, condition: Condition | null, fromMs: number, toMs: n
 /** A total order, so that the result of a merge depends neither on who merges nor on the sequence. */
 function compare(a: Condition, b: Condition): number {
   const rank = (each: Condition): number =>
-    STATES.indexOf(each.state) + (isDown(each) && !each.isGuess ? STATES.length : 0);
+    each.livedOn
+      ? 2 * STATES.length
+      : STATES.indexOf(each.state) + (isDown(each) && !each.isGuess ? STATES.length : 0);
   if (rank(a) !== rank(b)) return rank(a) - rank(b);
   if (a.node === b.node && a.cause === b.cause) return 0;
   const textOf = ({ node = "", cause }: Condition): string =>
@@ -120,6 +125,25 @@ export function merge(all: readonly Lanes[]): Lanes {
     else for (const span of lane) append(known, span, span.fromMs, span.toMs);
   }
   return merged;
+}
+
+/**
+ * For the record of all nodes. What a node without quorum missed may have run elsewhere. But if no node has seen it
+ * serve, and it was still down when the quorum returned, then it was down all the time.
+ */
+export function settled(lanes: Lanes): Lanes {
+  const settle = (lane: Lane): Lane => {
+    const spans = [...lane];
+    for (let at = spans.length - 2; at >= 0; at--) {
+      const [span, next] = [spans[at]!, spans[at + 1]!];
+      if (span.state === "unknown" && span.cause && isDown(next) && next.fromMs === span.toMs)
+        spans[at] = { ...span, state: "unplanned" };
+    }
+    const joined: Lane = [];
+    for (const span of spans) append(joined, span, span.fromMs, span.toMs);
+    return joined;
+  };
+  return new Map([...lanes].map(([key, lane]) => [key, settle(lane)]));
 }
 
 export function clip(lanes: Lanes, { fromMs, toMs }: { fromMs: number; toMs: number }): Lanes {

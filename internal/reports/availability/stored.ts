@@ -26,7 +26,7 @@ const Month = z.object({
   format: z.literal(1),
   nodes: z.array(z.string()),
   causes: z.array(z.object({ text: z.string(), message: z.unknown().optional() })),
-  /** A span has its distance from the one before and its length in steps, its state, its node or cause, and 1 for a guess. */
+  /** A span has its distance from the one before and its length in steps, its state, its node or cause, and 1 for a guess or 2 for `livedOn`. */
   lanes: z.array(
     z.tuple([
       z.string(),
@@ -78,7 +78,7 @@ export function printLanes(all: Lanes): string {
     causes.set(messageKey(cause), { at: causes.size, ...entry });
   }
   const row = (
-    { fromMs, toMs, state, node, cause, isGuess }: Span,
+    { fromMs, toMs, state, node, cause, isGuess, livedOn }: Span,
     at: number,
     lane: Lane,
   ): number[] => [
@@ -86,7 +86,7 @@ export function printLanes(all: Lanes): string {
     (toMs - fromMs) / STEP_MS,
     STATES.indexOf(state),
     cause ? (causes.get(messageKey(cause))?.at ?? -1) : nodes.indexOf(node ?? ""),
-    Number(isGuess === true),
+    livedOn ? 2 : Number(isGuess === true),
   ];
   return JSON.stringify({
     format: 1,
@@ -113,7 +113,14 @@ export function parseLanes(text: string): Lanes | null {
       const lane = rows.map(([distance, length, number, about, guess]): Span => {
         const [fromMs, state] = [toMs + distance * STEP_MS, STATES[number]!];
         toMs = fromMs + length * STEP_MS;
-        if (state === "serving") return { fromMs, toMs, state, node: month.nodes[about] };
+        if (state === "serving")
+          return {
+            fromMs,
+            toMs,
+            state,
+            node: month.nodes[about],
+            livedOn: guess === 2 || undefined,
+          };
         return { fromMs, toMs, state, cause: causes[about], isGuess: guess === 1 || undefined };
       });
       return [key, lane];

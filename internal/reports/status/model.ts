@@ -439,17 +439,31 @@ export const Downtime = z.object({
     .describe(
       "True if it came back while this node was out; `toMs` is then when the node last knew it to be down",
     ),
+  startUnseen: z
+    .boolean()
+    .optional()
+    .describe("True if it began with a power cut that cannot be dated; `fromMs` is then the boot"),
   mayRun: z
     .boolean()
     .optional()
     .describe("True if the service's stop failed, so that it may still be running"),
 });
 
+const Absence = Downtime.extend({ times: z.number().describe("How often it went down") });
+
+export const ServicesDown = z
+  .array(Absence)
+  .optional()
+  .describe(
+    "The outages by service, with the lengths of `muster availability`, which are the same on every node",
+  );
+
 const Incident = z.object({
   atMs: Moment,
   cause: z.string().describe("The first fault"),
   events: names.describe("Further faults and fencings, in order"),
-  absences: z.array(Downtime.extend({ times: z.number().describe("How often it went down") })),
+  absences: z.array(Absence).describe("By resource or group, as this node's events date them"),
+  services: ServicesDown,
   remedy: names,
   messages: z.object({ cause: Coded, events: z.array(Coded), remedy: z.array(Coded) }).optional(),
 });

@@ -19,8 +19,11 @@ export function narrowedTo(overview: Overview, service: ServiceState): Overview 
     ?.map((each) => ({
       ...each,
       absences: each.absences.filter((one) => ids.includes(one.service.split(" ")[0]!)),
+      ...(each.services && {
+        services: each.services.filter((one) => one.service === service.name),
+      }),
     }))
-    .filter(({ absences }) => absences.length > 0);
+    .filter(({ absences, services = absences }) => services.length > 0);
   const narrowed = {
     ...overview,
     services: [service],

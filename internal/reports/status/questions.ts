@@ -15,7 +15,7 @@ import type {
   LogExcerpt,
   ParameterDescription,
 } from "./configuration.ts";
-import { Coded, Downtime, Moment, type Operation, type Overview } from "./model.ts";
+import { Coded, Downtime, Moment, type Operation, type Overview, ServicesDown } from "./model.ts";
 import { MachineQuestion, PortQuestion } from "./setup-questions.ts";
 
 const texts = z.array(z.string());
@@ -134,6 +134,7 @@ export const Timeline = z
         atMs: Moment,
         cause: z.string(),
         absences: z.array(Downtime),
+        services: ServicesDown,
         response: texts,
         remedy: texts,
         messages: z

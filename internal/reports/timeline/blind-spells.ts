@@ -3,6 +3,7 @@
 import { type Message, say, someOf } from "../../foundations/messages/mod.ts";
 import type { Facts } from "./facts.ts";
 import { instancesFound, is, isQuorum, type Line } from "./line.ts";
+import type { Loss } from "./losses.ts";
 import type { Instance } from "./snapshot.ts";
 import { stamp } from "./text.ts";
 
@@ -80,7 +81,11 @@ export function isFoundDown(
   promoted: boolean,
   sinceMs: number,
 ): boolean {
-  const untilMs = facts.losses.find(({ atMs }) => atMs > sinceMs)?.atMs ?? Infinity;
+  // The fencing or confirmation of a node that has not come back since is no news of the services.
+  const isNews = ({ atMs, node, byFencing, message }: Loss): boolean =>
+    atMs > sinceMs &&
+    (!(byFencing || message.code === "already-down") || wasMember(node, sinceMs, atMs, facts));
+  const untilMs = facts.losses.find(isNews)?.atMs ?? Infinity;
   const inTime = ({ atMs }: { atMs: number }): boolean => atMs > sinceMs && atMs < untilMs;
   const [up, down] = promoted ? ["promote", "demote"] : ["start", "stop"];
   const next = facts.operations.find(
@@ -90,5 +95,16 @@ export function isFoundDown(
   if (decision === undefined || decision.atMs > (next?.atMs ?? Infinity)) return next?.task === up;
   return !decision.snapshot.active.some(
     (each) => each.resource === resource && each.healthy && (each.promoted || !promoted),
+  );
+}
+
+/** Older logs name no members, so any node may have been one. */
+function wasMember(node: string, sinceMs: number, untilMs: number, { lines }: Facts): boolean {
+  const snapshots = lines.filter((line) => is(line, "snapshot"));
+  return (
+    snapshots.length === 0 ||
+    snapshots.some(
+      ({ atMs, event }) => atMs >= sinceMs && atMs < untilMs && event.members.includes(node),
+    )
   );
 }

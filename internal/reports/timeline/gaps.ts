@@ -4,6 +4,7 @@ import { engineStartsOf, isFoundDown, returnsOf, type Spell, spellBefore } from 
 import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, is, type Line, type LineOf } from "./line.ts";
+import { servedUntilMs } from "./lived-on.ts";
 import type { Loss } from "./losses.ts";
 import { confirmsStopped, type Operation, showsPromoted, showsUp } from "./operations.ts";
 import { type OtherInstances, otherInstancesOf } from "./other-instances.ts";
@@ -98,6 +99,8 @@ export function gapsOf(facts: Facts): Gap[] {
       tracker.keptRunning(step, facts);
     } else cameBack(step);
   }
+  for (const gap of tracker.gaps)
+    if (gap.ending.how === "loss") gap.fromMs = Math.max(gap.fromMs, servedUntilMs(gap, facts));
   return [...tracker.gaps, ...waitingCommits(facts), ...unreachedTimes(facts)].sort(
     (a, b) => a.fromMs - b.fromMs,
   );
@@ -377,10 +380,12 @@ class Tracker {
     }
   }
 
+  /** One node's files do not tell whether the others went on for a while after it. */
   powerCut(cut: PowerCut): void {
+    const fromMs = (this.#hasBothSides && cut.silentMs) || cut.atMs;
     for (const service of this.#services.values())
       for (const node of service.nodes.keys())
-        this.#down(service, node, cut.atMs, { how: "power-cut", cut });
+        this.#down(service, node, fromMs, { how: "power-cut", cut });
   }
 
   /** Drops the other nodes that it came to before `atMs`: it has left them unseen. */

@@ -231,13 +231,14 @@ export function downtimeText(
     mayRun?: boolean | undefined;
     deletedMs?: number | undefined;
     endUnseen?: boolean | undefined;
+    startUnseen?: boolean | undefined;
   },
 ): string {
   const { service, fromMs, toMs, before, after, times } = absence;
   if (absence.mayRun) return `${service} could not be stopped, and may still run on ${before}`;
   if (absence.deletedMs !== undefined) return `${service} was down until it was deleted`;
   if (toMs === null) return `${service} is still down`;
-  const least = absence.endUnseen ? "at least " : "";
+  const least = absence.endUnseen || absence.startUnseen ? "at least " : "";
   const span = `${times > 1 ? `${times} times in` : "for"} ${least}${durationText(toMs - fromMs)}`;
   if (absence.endUnseen)
     return `${service} was down ${span} (on ${before}); this node did not see it come back`;

@@ -5,6 +5,7 @@ import { type Message, say } from "../../foundations/messages/mod.ts";
 import { fencedNode, fencingUnderWay } from "./fencings.ts";
 import type { Line } from "./line.ts";
 import { is, isQuorum, type LineOf, nodeOf } from "./line.ts";
+import { operationOf, showsUp } from "./operations.ts";
 import { sbdCause } from "./sbd.ts";
 
 export interface Loss {
@@ -47,6 +48,8 @@ const RELEVANT = [
 const SAME_SPLIT_MS = 10_000;
 /** The beginning of a silence is known no better. */
 const SILENCE_ERROR_MS = 1_500;
+/** What the probes of a remote node find stopped is started within this time after its return. */
+const PROBED_MS = 60_000;
 
 /** Only its driver records the loss of a remote node, but every member records the failed monitor. */
 function lostRemote(line: Line): string | undefined {
@@ -112,12 +115,23 @@ function lostWith(loss: Loss, lines: Line[]): string[] {
   return is(told, "lost-services") ? told.event.services : [];
 }
 
-/** So did all on a remote node that is reached again unfenced, unless it was started elsewhere. */
+/** All kept running on a remote node that is reached again unfenced, unless it was started elsewhere, or had to be started again. */
 function keptRunning({ node, atMs: lostMs }: Loss, back: Line, all: Line[]): boolean {
   const starts = all.filter((line) => line.atMs < back.atMs && startedResource(line));
   const there = starts.filter((line) => nodeOf(line, "operation") === node);
   const services = new Set(there.map((line) => startedResource(line)));
-  return !starts.some((line) => line.atMs > lostMs && services.has(startedResource(line)));
+  if (starts.some((line) => line.atMs > lostMs && services.has(startedResource(line))))
+    return false;
+  // A probe that finds nothing is not recorded. It shows in a start that no stop has preceded.
+  const operations = all.flatMap((line) => operationOf(line) ?? []);
+  return ![...Map.groupBy(operations, ({ resource }) => resource).values()].some((own) => {
+    const last = own.findLast((each) => each.node === node && each.atMs <= lostMs);
+    const next = own.find(
+      (each) => each.atMs >= back.atMs && (each.node === node || each.task === "start"),
+    );
+    const ran = last !== undefined && showsUp(last, false);
+    return ran && next?.task === "start" && next.atMs - back.atMs < PROBED_MS;
+  });
 }
 
 /** After a cut that healed, a node is back without a new start of its engine. */

@@ -335,6 +335,8 @@ function absencesOf(gaps: Gap[], facts: Facts): Absence[] {
       times,
       ...(deleted !== undefined && { deletedMs: deleted }),
       ...(last.endUnseen && { endUnseen: true as const }),
+      ...(first.ending.how === "power-cut" &&
+        first.fromMs >= first.ending.cut.atMs && { startUnseen: true as const }),
       ...(first.neverRan && { neverRan: true as const }),
       ...(last.toMs === null && own.every(({ mayRun }) => mayRun) && { mayRun: true as const }),
     };

@@ -8,6 +8,8 @@ import { isOfEngine } from "./stored-times.ts";
 export interface PowerCut {
   /** When the first engine ran again. */
   atMs: number;
+  /** The last sign of life of any engine before that. Null where the engines left none, as before 0.7.0. */
+  silentMs: number | null;
   /** When enough nodes had met to tell that none had outlived it. */
   knownMs: number;
   /** The starts of engines that ended it. */
@@ -28,16 +30,28 @@ export function powerCutsOf(lines: Line[]): PowerCut[] {
     if (last !== undefined && cut.aliveMs < last.atMs) {
       last.starts.push(...cut.starts);
       last.resets.push(...cut.resets);
-    } else cuts.push(cut);
+    } else cuts.push({ ...cut, silentMs: null });
   }
-  return cuts;
+  return cuts.map((cut) => ({ ...cut, silentMs: lastSignBefore(cut, ofEngines) }));
+}
+
+function lastSignBefore({ atMs, starts }: PowerCut, ofEngines: Line[]): number | null {
+  const probesMs = starts.flatMap((line) =>
+    is(line, "engine-started") ? (line.event.lastAliveMs ?? []) : [],
+  );
+  if (probesMs.length === 0) return null;
+  const lastLineMs = ofEngines.findLast((line) => line.atMs < atMs)?.atMs ?? 0;
+  return Math.min(atMs, Math.max(lastLineMs, ...probesMs));
 }
 
 /**
  * A node boots without having stopped in order, and the first partition with quorum that it joins
  * runs nothing and has no engine from before. `aliveMs`: its last event before the boot.
  */
-function* seenBy(own: Line[], all: WatchdogReset[]): Iterable<PowerCut & { aliveMs: number }> {
+function* seenBy(
+  own: Line[],
+  all: WatchdogReset[],
+): Iterable<Omit<PowerCut, "silentMs"> & { aliveMs: number }> {
   let boot: { start: Line; aliveMs: number } | null = null;
   let snapshot: LineOf<"snapshot"> | null = null;
   let [hasStopped, quorumOf] = [false, Infinity];

@@ -31,7 +31,10 @@ function told(outage: Outage, clock: Timeline["clock"], nowMs: number): string[]
   return [
     `  ${stamp(outage.atMs, clock).slice(0, 19)}`,
     ...labelled("Cause", [outage.cause]),
-    ...labelled("Down", awayLines(outage.absences, clock, nowMs)),
+    ...labelled(
+      "Down",
+      awayLines(outage.services?.length ? outage.services : outage.absences, clock, nowMs),
+    ),
     ...labelled(
       "Then",
       shortened(outage.response, (index) => weightOf(index, outage.messages.response)),
@@ -108,7 +111,8 @@ function absenceText(absence: Absence, clock: Timeline["clock"], nowMs: number):
     return `${service} ${long} and STILL DOWN, since ${from} (${was} on ${before})`;
   if (absence.endUnseen)
     return `${service} ${long} or more, from ${from} (${was} on ${before}); this node did not see it come back`;
-  return `${service} ${long}, ${from} to ${to} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;
+  const more = absence.startUnseen ? " or more" : "";
+  return `${service} ${long}${more}, ${from} to ${to} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;
 }
 
 export function eventLines({ clock, events }: Timeline): string[] {

@@ -38,6 +38,8 @@ export interface Outage {
   atMs: number;
   cause: string;
   absences: Absence[];
+  /** The same by service, with the lengths of `muster availability`. Only a running cluster has that record. */
+  services?: Absence[];
   /** What the cluster did about it, in order. */
   response: string[];
   /** What is left for a person to do. */
@@ -54,6 +56,8 @@ export interface Incident {
   events: string[];
   /** What is still down comes first. */
   absences: Absence[];
+  /** As of an {@link Outage}. */
+  services?: Absence[];
   remedy: string[];
   messages: { cause: Message; events: Message[]; remedy: Message[] };
 }
@@ -77,6 +81,8 @@ export interface Absence {
   deletedMs?: number;
   /** It came back while the only witness was out: `toMs` is when that last knew it to be down. */
   endUnseen?: true;
+  /** It began with a power cut that these records cannot date: `fromMs` is the boot. */
+  startUnseen?: true;
 }
 
 /**

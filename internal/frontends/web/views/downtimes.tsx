@@ -11,6 +11,7 @@ export function serviceOf(
   { services, resources }: Overview,
   { service: what }: Absence,
 ): string | undefined {
+  if (services.some(({ name }) => name === what)) return what;
   const [id] = what.split(" ");
   const part = resources.find((each) => each.id === id || each.parents.includes(id!));
   return part && services.find((each) => each.resources.includes(part.id))?.name;
@@ -46,7 +47,10 @@ const Downtime: FC<{ name: string | null; parts: Absence[] }> = ({ name, parts }
         <Chip tone="critical">{mayRun ? t("may still run") : t("still down")}</Chip>
       ) : (
         <Chip tone="warning">
-          {t(endUnseen ? "down for at least {0}" : "down for {0}", duration(toMs - fromMs))}
+          {t(
+            endUnseen || parts[0]!.startUnseen ? "down for at least {0}" : "down for {0}",
+            duration(toMs - fromMs),
+          )}
         </Chip>
       )}
       {name === null ? service : <ServiceLink name={name} />}

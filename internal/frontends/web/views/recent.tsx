@@ -14,14 +14,14 @@ export const Recent: FC<{ overview: Overview }> = ({ overview, overview: { recen
   ) : (
     <Card title={t("Last 24 hours")}>
       <ol class="list">
-        {recent.slice(0, MOST_INCIDENTS).map(({ atMs, cause, absences, messages }) => (
+        {recent.slice(0, MOST_INCIDENTS).map(({ atMs, cause, absences, services, messages }) => (
           <li class="entry">
             <span class="faint">
               <Time ms={atMs} />
             </span>
             <div class="stack">
               <Explained text={messages?.cause ?? cause} />
-              <Downtimes overview={overview} absences={absences} most={MOST_ABSENCES} />
+              <Downtimes overview={overview} absences={services ?? absences} most={MOST_ABSENCES} />
             </div>
           </li>
         ))}

@@ -213,7 +213,7 @@ const Happenings: FC<{ overview: Overview; timeline: Timeline; isCut: boolean }>
 };
 
 function outage(
-  { atMs, absences, messages, ...texts }: Timeline["outages"][number],
+  { atMs, absences, services, messages, ...texts }: Timeline["outages"][number],
   overview: Overview,
 ): Child {
   const { cause, response, remedy } = messages ?? texts;
@@ -228,7 +228,11 @@ function outage(
             <Explained text={cause} />
           </h3>
         )}
-        <Downtimes overview={overview} absences={absences} most={MOST_ABSENCES} />
+        <Downtimes
+          overview={overview}
+          absences={services?.length ? services : absences}
+          most={MOST_ABSENCES}
+        />
         <div class="faint">
           <Explanations texts={response.slice(0, MOST_ABSENCES)} />
         </div>

@@ -1,0 +1,226 @@
+/** Outages that were not counted or were miscounted, in the timeline and in the record, and their one length. */
+import { describe, expect, test } from "bun:test";
+import type { ClusterEvent } from "../../../../internal/foundations/events/mod.ts";
+import {
+  figuresOf,
+  type Lanes,
+  merge,
+  observe,
+  parseLanes,
+  printLanes,
+  RecordedOutages,
+  settled,
+} from "../../../../internal/reports/availability/mod.ts";
+import {
+  downtimeText,
+  incidentsOf,
+  type NodeRecords,
+  timelineFactsOf,
+} from "../../../../internal/reports/timeline/mod.ts";
+import { absences, BEGIN_MS, NOW_MS, type Story, stored, timeline } from "../timeline/records.ts";
+
+const ALL = ["a", "b", "c"];
+const cibWith = (follows: boolean) =>
+  `<cib epoch="1" validate-with="pacemaker-4.0"><configuration><crm_config/>
+  <nodes>${ALL.map((node, at) => `<node id="${at + 1}" uname="${node}"/>`).join("")}</nodes>
+  <resources><group id="shop-group"><primitive id="shop" class="systemd" type="shop"/>
+  <primitive id="ip" class="ocf" provider="heartbeat" type="IPaddr2">
+  <instance_attributes id="i"><nvpair id="i-ip" name="ip" value="192.0.2.1"/></instance_attributes>
+  <meta_attributes id="m"><nvpair id="m-f" name="follow-network" value="${follows}"/></meta_attributes>
+  </primitive></group></resources><constraints/></configuration><status/></cib>`;
+
+const part = (node: string, story: Story, follows = true): NodeRecords => ({
+  ...stored(
+    node,
+    story.toSorted(([a], [b]) => a - b),
+  ),
+  cib: cibWith(follows),
+});
+
+const both = (s: number, task: string, node: string): Story =>
+  ["shop", "ip"].map((resource) => {
+    const [phase, rc] = task === "stop" ? (["began", null] as const) : (["ended", 0] as const);
+    const rest = { intervalMs: 0, transition: `${s}`, result: "", reason: "" };
+    return [s, { kind: "operation", resource, task, node, phase, rc, ...rest }];
+  });
+const quorum = (quorate: boolean, members: number): ClusterEvent => {
+  return { kind: "quorum", quorate, members, hasDevice: false };
+};
+const snapshot = (members: string[], runsOn?: string): ClusterEvent => ({
+  kind: "snapshot",
+  members,
+  oldestMs: 1_000,
+  instances: runsOn
+    ? ["shop", "ip"].map((resource) => ({ resource, node: runsOn, promoted: false }))
+    : [],
+});
+const boot = (s: number, node: string, aliveS?: number): Story => [
+  [s, { kind: "engine-started", node, id: 1, lastAliveMs: aliveS && BEGIN_MS + aliveS * 1000 }],
+  [s + 1, quorum(true, 3)],
+  [s + 1, snapshot(ALL)],
+];
+const begin = (node: string, runsOn = "b"): Story => [
+  ...boot(1, node),
+  ...both(2, "start", runsOn),
+];
+/** The ring falls silent seven seconds earlier. */
+const lose = (s: number, ...nodes: string[]): Story => [
+  [s - 2, { kind: "token-late", forMs: 5_000 }],
+  ...nodes.map((node): Story[number] => [s, { kind: "node-lost", node }]),
+];
+const fenced = (s: number, node: string, delegate = "a"): Story[number] => {
+  const client = delegate === "a" ? "pacemaker-controld.1" : "stonith_admin.1";
+  const rest = { action: "reboot", succeeded: true, reason: "" };
+  return [s, { kind: "fencing-ended", node, client, delegate, ...rest }];
+};
+
+/** As the nodes pass it on. */
+function recordOf(...parts: NodeRecords[]): Lanes {
+  const own = parts.map((records) => {
+    const witness = { records, facts: timelineFactsOf([records], NOW_MS), present: null };
+    const first = { atMs: BEGIN_MS + 1_000, isWatching: false, down: [], places: [], nodes: [] };
+    return parseLanes(printLanes(observe({ ...witness, aliveMs: NOW_MS }, first, NOW_MS).lanes))!;
+  });
+  return settled(merge(own));
+}
+
+const downS = (...parts: NodeRecords[]): number =>
+  figuresOf("shop", recordOf(...parts).get("service shop")!).unplannedMs / 1000;
+
+describe("a power cut of all nodes", () => {
+  const cut = (node: string, aliveS: number) =>
+    part(node, [...begin(node), ...boot(200, node, aliveS), ...both(203, "start", "b")]);
+
+  test("counts from the last sign of life of any node", () => {
+    const parts = [cut("a", 97), cut("b", 100), cut("c", 20)];
+    expect(absences(timeline(...parts))).toEqual(["shop-group 100-203"]);
+    expect(downS(...parts)).toBe(103);
+  });
+
+  test("is not dated by one node, which may have died long before the others", () => {
+    const [incident] = incidentsOf(timelineFactsOf([cut("c", 20)], NOW_MS), 0);
+    expect(incident!.absences.map(downtimeText)).toEqual([
+      "shop-group was down for at least 3.0 s (on b)",
+    ]);
+  });
+});
+
+describe("a node that loses both others", () => {
+  const alone: Story = [...begin("a"), ...lose(107, "b", "c"), [107, quorum(false, 1)]];
+
+  test("counts the outage when it has gone on alone", () => {
+    const a = part("a", [
+      ...alone,
+      fenced(130, "b", "a human"),
+      fenced(130, "c", "a human"),
+      [131, quorum(true, 1)],
+      [131, snapshot(["a"])],
+      fenced(132, "b", "a human"),
+      fenced(132, "c", "a human"),
+      ...both(136, "start", "a"),
+    ]);
+    expect(absences(timeline(a))).toEqual(["shop-group 100-136"]);
+    expect(downS(a)).toBe(36);
+  });
+
+  test("counts nothing when it finds that they have gone on", () => {
+    const a = part("a", [...alone, [160, quorum(true, 3)], [160, snapshot(ALL, "c")]]);
+    expect([absences(timeline(a)), downS(a)]).toEqual([[], 0]);
+  });
+});
+
+describe("a node that the ring has lost, and that lives on", () => {
+  const takeOver: Story = [...lose(107, "b"), fenced(130, "b"), ...both(131, "start", "a")];
+  const survivor = (follows = true) => part("a", [...begin("a"), ...takeOver], follows);
+  const cutOff = (further: Story = [], follows = true) =>
+    part(
+      "b",
+      [
+        ...begin("b"),
+        ...lose(107, "a", "c"),
+        [107, quorum(false, 1)],
+        ...both(108, "stop", "b"),
+        ...further,
+        // The split heals before its own records are half a minute old.
+        [128, { kind: "dc", node: "b" }],
+      ],
+      follows,
+    );
+
+  test("serves until it stops the service", () => {
+    expect(absences(timeline(survivor(), cutOff()))).toEqual(["shop-group 108-131"]);
+    expect(downS(survivor(), cutOff())).toBe(23);
+  });
+
+  test("does not if it has lost the clients too, or if nothing tells", () => {
+    const check = { kind: "check-changed", check: "network", resource: "ip", node: "b" } as const;
+    const unreachable = cutOff([[107, { ...check, state: "failing" }]]);
+    for (const parts of [
+      [survivor(), unreachable],
+      [survivor(false), cutOff([], false)],
+    ]) {
+      expect(absences(timeline(...parts))).toEqual(["shop-group 100-131"]);
+      expect(downS(...parts)).toBe(31);
+    }
+  });
+
+  test("has its address for as long as it answers for it", () => {
+    const wait = { kind: "address-awaited", resource: "ip", node: "a", outcome: "silent" } as const;
+    const a = part("a", [
+      ...begin("a"),
+      ...lose(107, "b"),
+      [111.6, { ...wait, obstacle: "answered", waitedMs: 4_000 }],
+      ...both(112, "start", "a").slice(1),
+    ]);
+    // Without its group, the address is listed by itself.
+    const cib = stored("a", both(0, "start", "a")).cib;
+    expect(absences(timeline({ ...a, cib }))).toEqual(["shop 100-", "ip 111-112"]);
+  });
+});
+
+describe("a remote node that is reached again unfenced", () => {
+  const lost: Story = [
+    ...begin("a", "far"),
+    [110, { kind: "remote-lost", node: "far", reason: "", silentMs: 10_000 }],
+    [165, { kind: "remote-connected", node: "far" }],
+  ];
+
+  test("has cost an outage if its service has to be started again", () => {
+    const a = part("a", [...lost, ...both(168, "start", "far")]);
+    expect([absences(timeline(a)), downS(a)]).toEqual([["shop-group 100-168"], 68]);
+  });
+
+  test("has cost none if it has kept running, and is moved afterwards", () => {
+    const a = part("a", [...lost, ...both(170, "stop", "far"), ...both(171, "start", "a")]);
+    expect(absences(timeline(a))).toEqual(["shop-group 170-171"]);
+  });
+});
+
+describe("the status", () => {
+  const told = (records: NodeRecords, lanes: Lanes) =>
+    new RecordedOutages(lanes, records.cib)
+      .complete(incidentsOf(timelineFactsOf([records], NOW_MS), 0), BEGIN_MS + 10_000)
+      .flatMap(({ services }) => services!.map(downtimeText));
+  const survivor = (node: string, lostS: number) =>
+    part(node, [...begin(node), ...lose(lostS, "b"), fenced(130, "b"), ...both(131, "start", "a")]);
+  const back = boot(200, "b", 99).slice(0, 2);
+  const parts = [
+    survivor("a", 107),
+    part("b", [
+      ...begin("b"),
+      ...back,
+      [201, { ...snapshot(ALL, "a"), oldestMs: 200_000 } as never],
+    ]),
+    survivor("c", 107.6),
+  ];
+
+  test("names the service and one length on every node, also on the one that was off", () => {
+    const lanes = recordOf(...parts);
+    for (const each of parts)
+      expect(told(each, lanes)).toEqual(["shop was down for 31.0 s (b -> a)"]);
+  });
+
+  test("gives this node's own times where the record has none", () => {
+    expect(told(parts[2]!, new Map())).toEqual(["shop was down for 30.4 s (b -> a)"]);
+  });
+});
