@@ -5,6 +5,7 @@ import { $ } from "bun";
 import { LAB, STATE } from "../harness/machines.ts";
 import { addHardware, removeHardware } from "../harness/watchdogs/hardware.ts";
 import { answersFile } from "./clients.ts";
+import { nodesOf } from "./clusters.ts";
 import { PACKAGES, type Service } from "./services.ts";
 import { type World, within } from "./world.ts";
 
@@ -46,7 +47,12 @@ export async function build(world: World, started: DisposableStack): Promise<voi
       "node1",
       `muster example ${wordsOf(world, service)} >/lab/${service.name}.yaml`,
     );
-  await world.must("node1", "for file in /lab/*.yaml; do muster apply $file --yes --wait; done");
+  for (const { name, restrict } of services) {
+    const nodes = cluster.nodesOf?.[name];
+    await world.must("node1", `muster apply /lab/${name}.yaml --yes`);
+    const others = nodesOf(cluster).filter((node) => nodes?.includes(node) === false);
+    if (nodes && restrict) await world.must("node1", restrict(nodes, others));
+  }
   for (const service of services) startClient(world, service, started);
 }
 

@@ -22,7 +22,7 @@ const ECHO_S = 12;
 /** The length of a sequence without events. */
 const QUIET_S = 60;
 /** After the repair of overlapping events, a service is due within this time. */
-const REPAIRED_S = 2 * FAILOVER_S;
+const REPAIRED_S = 90;
 
 export class Play {
   readonly #world: World;
@@ -59,9 +59,15 @@ export class Play {
     const advice = await this.#hold(happenings, begunS.at(-1) ?? fromS, patienceS + 10);
     await this.#end(happenings, troubles);
     const repairedS = nowS();
-    if (!(await within(REPAIRED_S, () => this.#down(world.services).length === 0)))
-      advice.push(await followAdvice(world, () => this.#down(world.services)));
-    const lacks = await makeWhole(world, watch);
+    const down = (): string[] => this.#down(world.services);
+    // A cluster in which something hangs is built anew, so nobody waits for it.
+    const isSpoilt = troubles.length > 0;
+    if (!isSpoilt && !(await within(REPAIRED_S, () => down().length === 0)))
+      advice.push(await followAdvice(world, down));
+    const lacks =
+      isSpoilt || (advice.at(-1)?.hasHelped === false && down().length > 0)
+        ? down()
+        : await makeWhole(world, watch);
     const period = { fromS, toS: Math.floor(nowS()) };
     const isAlone = happenings.length <= 1;
     const isDueAtOnce = isAlone && !happenings[0]?.event.stopsServices;

@@ -19,6 +19,8 @@ export interface Service {
   everyS: number;
   /** What the guide asks for before `muster apply`, apart from that in services/root.sh. */
   prepare?: (world: World, nodes: string[]) => Promise<unknown>;
+  /** A shell line that keeps it off the other nodes, if its guide does that without `nodes=`. */
+  restrict?: (nodes: string[], others: string[]) => string;
   /** A shell line that sends the signal to its processes on a node. */
   signal?: (name: string) => string;
   /** A shell line that prints the numbers of the writes that the serving node has. */
@@ -78,6 +80,9 @@ export const SERVICES: Service[] = [
         ${PSQL} 'create user app; create table written (n int); grant all on written to app'
         pg_ctlcluster 17 main stop`,
       ),
+    restrict: (nodes, others) =>
+      `pcs constraint location postgres-clone avoids ${others.join(" ")}
+      pcs resource meta postgres-clone clone-max=${nodes.length}; pcs resource cleanup postgres`,
     signal: (name) =>
       `main=$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid); kill -${name} $main $(pgrep -P $main)`,
     stored: `${PSQL} 'select n from written'`,

@@ -24,7 +24,10 @@ export interface Ran {
   out: string;
 }
 
-const COMMAND_S = 700;
+/** A command that takes longer hangs. */
+const COMMAND_S = 150;
+/** The lab may have to install packages. */
+const LAB_S = 1200;
 
 export class World {
   readonly cluster: Cluster;
@@ -54,7 +57,7 @@ export class World {
   }
 
   async lab(...words: string[]): Promise<void> {
-    const { code, out } = await spawn(words, COMMAND_S);
+    const { code, out } = await spawn(words, LAB_S);
     ensure(code === 0, `lab ${words.join(" ")}\n${out}`);
   }
 
@@ -86,6 +89,7 @@ export class World {
     const fromS = nowS();
     const { code } = await this.type(node, line);
     const toS = nowS();
+    ensure(toS - fromS < COMMAND_S, `'${line}' has not ended within ${COMMAND_S} s`);
     const isTrue = code !== 0 || isDone === undefined || (await within(3, isDone));
     this.orders.push({ line, code, fromS, toS, mayFail, isTrue });
     return code;

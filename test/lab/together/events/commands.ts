@@ -19,7 +19,7 @@ type Act = Event["begin"];
 type Effect = (world: World, target: Target) => unknown;
 
 const SERVICES = [...PROGRAMS, "timer"];
-const ROLLING_S = 600;
+const ROLLING_S = 240;
 
 const order =
   (line: (target: Target) => string, effect?: Effect): Act =>
@@ -138,7 +138,7 @@ export const COMMAND_EVENTS: Event[] = [
     fits: ({ isStateless }) => !isStateless,
     harm: "breaks",
     outageS: FAILOVER_S,
-    begin: fromElsewhere(({ node }) => `muster drill --fence ${node} --wait 180 --yes`),
+    begin: fromElsewhere(({ node }) => `muster drill --fence ${node} --wait 100 --yes`),
   },
   {
     name: "rolling-restart",

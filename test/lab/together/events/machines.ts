@@ -27,7 +27,7 @@ const asCut: Event["predictedAs"] = ({ node }) => [
 ];
 
 /** An orderly shutdown that takes longer than this hangs. */
-const SHUTDOWN_S = 120;
+const SHUTDOWN_S = 90;
 
 const goDown = (verb: string): Act =>
   onEach(async (world, node) => {

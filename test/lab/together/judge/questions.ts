@@ -22,7 +22,7 @@ function* returnsInTime({ services, lacks }: Story): Generator<string> {
     const longestS = Math.max(0, ...outages.map(({ fromS, toS }) => toS - Math.max(fromS, dueS)));
     if (longestS > allowedS)
       yield `${name} was down for ${seconds(longestS)}, and at most ${seconds(allowedS)} were expected`;
-    if (lostWrites === null) yield `the data of ${name} could not be read`;
+    if (lostWrites === null && lacks.length === 0) yield `the data of ${name} could not be read`;
   }
   if (lacks.length > 0) yield `the cluster has not become whole again: ${lacks.join(", ")}`;
 }
@@ -84,7 +84,35 @@ function* trueDowntime({ services, reports, lacks }: Story): Generator<string> {
         : `${name} was down for ${seconds(seenS)}; ${node} reports ${seconds(downS)}, and ${seconds(unknownS)} as unknown`;
     });
     yield* wrong.slice(0, 1);
+    yield* differingLengths(id, reports).slice(0, 1);
   }
+}
+
+/** Each fault's outage that `muster availability` has is in the status of every node, with the same beginning and end. */
+function differingLengths(id: string, reports: Story["reports"]): string[] {
+  return reports.flatMap(({ node, availability, status }) => {
+    const told = (status.recent ?? [])
+      .flatMap(({ services, absences }) => services ?? absences)
+      .filter(({ service }) => service === id);
+    const outages = availability.services.find(({ name }) => name === id)?.longest ?? [];
+    // The status gives a series of outages from its first beginning to its last end.
+    const isTold = ({ fromMs, toMs }: (typeof outages)[number]): boolean =>
+      told.some((each) =>
+        each.times > 1
+          ? each.fromMs <= fromMs && toMs <= (each.toMs ?? Infinity)
+          : each.fromMs === fromMs && each.toMs === toMs,
+      );
+    return outages
+      .filter(
+        ({ planned, fromMs, toMs }) =>
+          !planned && fromMs > availability.fromMs && toMs < availability.toMs,
+      )
+      .filter((each) => !isTold(each))
+      .map(
+        ({ fromMs, toMs }) =>
+          `the status on ${node} does not have the ${seconds((toMs - fromMs) / 1000)} for which ${id} was down`,
+      );
+  });
 }
 
 function* usefulAdvice({ advice }: Story): Generator<string> {
