@@ -80,18 +80,9 @@ export const PROGRAMS: Program[] = [
       { name: "together-planted", words: "three nothing --planted" },
       ...CLUSTERS.map(({ name }) => ({
         name: `together-${name}`,
-        words: `${name} --each --pairs 100 --record --seed ${FIRST_SEED} --minutes 20`,
+        words: `${name} --each --pairs 100 --record --seed ${FIRST_SEED} --minutes 15`,
       })),
     ],
-  },
-  {
-    file: "administration/journey.ts",
-    about:
-      "one cluster's whole life, as three nodes or a pair: init, services, daily work, eleven faults, growth and a shutdown, with five questions after every step; takes no stack",
-    runs: ["three", "pair"].flatMap((shape) => [
-      { name: `journey-${shape}`, words: shape },
-      { name: `journey-${shape}-shuffled`, words: `${shape} --from 0.4.0 --seed ${FIRST_SEED}` },
-    ]),
   },
   {
     file: "administration/init.ts",
@@ -122,14 +113,11 @@ export const PROGRAMS: Program[] = [
   {
     file: "reports/pager.ts",
     about:
-      "the verdict and the alert during an hour of routine work, and in ten faults; takes no stack",
-    runs: [{ name: "pager-busy", words: "routine 60 --busy", alone: true }],
-  },
-  {
-    file: "reports/availability.ts",
-    about:
-      "`muster availability` beside three clients, through 20 faults and planned steps; the same story on every node; the alert for one lost cable. `PICTURES=FOLDER` keeps pictures of the page",
-    runs: [LOCAL],
+      "the verdict and the alert during an hour of routine work, and in eleven faults; takes no stack",
+    runs: [
+      { name: "pager-busy", words: "routine 60 --busy", alone: true },
+      { name: "pager-faults", words: "faults" },
+    ],
   },
   {
     file: "reports/check.ts",

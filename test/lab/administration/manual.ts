@@ -67,7 +67,7 @@ function prepareMachines(nodes: string[]): Promise<string[]> {
   });
 }
 
-/** The last node is the one that is fenced and crashed. init.ts and journey.ts type steps 3 and 6 of the install guide. */
+/** The last node is the one that is fenced and crashed. init.ts and pager.ts type steps 3 and 6 of the install guide. */
 async function addService(nodes: string[]): Promise<string[]> {
   const last = nodes.at(-1)!;
   const place = machines(["haproxy-address", "web"], ["node3", last]);

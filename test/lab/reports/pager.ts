@@ -1,19 +1,19 @@
 /**
- * Can the verdict and the alert be wired to a pager? Both parts use the cluster and the steps of journey.ts.
+ * Can the verdict and the alert be wired to a pager? Clients ask, a webhook listens, and the verdict is polled.
  *
  * Usage: pager.ts routine [MINUTES] [--busy] | faults [FAULT…] | all [MINUTES] [--busy]
  *   routine  planned work for 60 minutes, with --busy on busy cores: never critical, unknown in at most 1 of 100 answers, and no message
- *   faults   ten faults: each is told once, and resolved within 90 s of its repair
+ *   faults   eleven faults: each is told once, and resolved within 90 s of its repair
  *   all      both, on one cluster
  */
 import { availableParallelism, loadavg } from "node:os";
 import { parseArgs } from "node:util";
-import { tenFaults } from "../administration/journey/faults.ts";
-import { type Step, take } from "../administration/journey/questions.ts";
-import { Site } from "../administration/journey/site.ts";
-import { INIT, ROUTINE, SERVICES } from "../administration/journey/work.ts";
 import { choose, ensure } from "../harness/checks.ts";
 import { nowS } from "../harness/web-service/site.ts";
+import { FAULTS } from "./pager/faults.ts";
+import { type Step, take } from "./pager/questions.ts";
+import { Site } from "./pager/site.ts";
+import { INIT, ROUTINE, SERVICES } from "./pager/work.ts";
 
 const REST_S = 10;
 
@@ -25,8 +25,8 @@ const [part = "all", ...words] = positionals;
 ensure(["routine", "faults", "all"].includes(part), `'${part}' is not routine, faults or all`);
 const minutes = part === "faults" ? 0 : Number(words[0] ?? 60);
 ensure(minutes >= 0, `'${words[0]}' is no number of minutes`);
-const faults = part === "routine" ? [] : choose(tenFaults("three"), part === "faults" ? words : []);
-const site = new Site(`pager-${part}`, "three", false);
+const faults = part === "routine" ? [] : choose(FAULTS, part === "faults" ? words : []);
+const site = new Site(`pager-${part}`);
 
 async function takeOrEnd(step: Step): Promise<void> {
   if (!(await take(site, step))) process.exit(1);

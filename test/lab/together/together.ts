@@ -84,10 +84,12 @@ for (const [at, { cluster, sequences }] of plans.entries()) {
   for (const [number, sequence] of sequences.entries()) {
     if (nowS() > ownEndS) break;
     const word = wordOf(sequence);
-    const taken = await session.take(sequence, values.at?.split(",") ?? []).catch((error: Error) => {
-      console.log(`FAILED  ${cluster.name} cannot begin ${word}: ${error.message.slice(-1000)}`);
-      process.exitCode = 1;
-    });
+    const taken = await session
+      .take(sequence, values.at?.split(",") ?? [])
+      .catch((error: Error) => {
+        console.log(`FAILED  ${cluster.name} cannot begin ${word}: ${error.message.slice(-1000)}`);
+        process.exitCode = 1;
+      });
     if (taken === undefined) break;
     const { story, places } = taken;
     const planted = PLANTED.find(({ name }) => name === word);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 test("the lab lists its checks by their names", () => {
   const { stdout } = Bun.spawnSync([process.execPath, join(import.meta.dir, "../../lab/run.ts")]);
   const names = stdout.toString().match(/(?<=^ {2})\S+/gm);
-  expect(names).toEqual(expect.arrayContaining(["journey", "platforms/selinux", "takeover"]));
+  expect(names).toEqual(expect.arrayContaining(["together", "platforms/selinux", "takeover"]));
 });
 
 test("the lab's README says where each shipped example runs", () => {

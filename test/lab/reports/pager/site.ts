@@ -20,28 +20,19 @@ import { Client, VIP } from "../../harness/web-service/site.ts";
 import { Records } from "./records.ts";
 
 export const SHOP = "10.77.0.101";
-/** The machine by which the cluster grows. */
-export const SPARE = "node4";
-export type Shape = "three" | "pair";
 
 const SHOP_UNIT = "[Service]\nExecStart=/usr/sbin/haproxy -db -f /etc/shop.cfg\n";
 const WHOLE_S = 240;
 
 export class Site {
-  /** In a pair, node3 is the arbitrator. */
-  readonly members: string[];
-  readonly machines: string[];
-  readonly shape: Shape;
+  readonly members = ["node1", "node2", "node3"];
   readonly records: Records;
   /** By service. A client begins to ask when its service has been added. */
   readonly clients = new Map<string, Client>();
 
-  constructor(name: string, shape: Shape, hasSpare: boolean) {
+  constructor(name: string) {
     const time = new Date().toISOString().replace(/\D/g, "").slice(0, 14);
     this.records = new Records(join(LAB_DIR, "results", `${name}-${time}`));
-    this.shape = shape;
-    this.machines = ["node1", "node2", "node3", ...(hasSpare ? [SPARE] : [])];
-    this.members = this.machines.slice(0, shape === "pair" ? 2 : 3);
   }
 
   /** Blank machines with the package of LAB_DEB. All is removed when this process exits. */
@@ -49,7 +40,7 @@ export class Site {
     mkdirSync(this.records.folder, { recursive: true });
     console.log(`log: ${this.records.folder}/story.log`);
     lab("down");
-    const up = lab("up", "local", `${this.machines.length}`);
+    const up = lab("up", "local", `${this.members.length}`);
     ensure(up.ok, up.out);
     let surroundings: Bun.Subprocess | undefined;
     process.on("exit", () => {
@@ -58,12 +49,12 @@ export class Site {
     });
     takeDownAtExit();
     await giveOwnVar("node1");
-    await addHardware(this.machines);
-    for (const node of this.machines) this.prepare(node);
+    await addHardware(this.members);
+    for (const node of this.members) this.prepare(node);
     const network = `--net=/run/netns/halab-${process.env["LAB_ID"]}`;
     const program = [process.execPath, join(import.meta.dir, "surroundings.ts")];
     surroundings = Bun.spawn(
-      ["nsenter", network, ...program, this.records.folder, ...this.machines],
+      ["nsenter", network, ...program, this.records.folder, ...this.members],
       { env: process.env, stdio: ["pipe", "inherit", "inherit"] },
     );
   }
@@ -115,7 +106,7 @@ export class Site {
 
   /** The node that has the address. */
   holder(address = VIP): string {
-    const node = this.machines.find((each) =>
+    const node = this.members.find((each) =>
       peek(each, "net/fib_trie")?.includes(`-- ${address}\n`),
     );
     ensure(node !== undefined, `no node has ${address}`);

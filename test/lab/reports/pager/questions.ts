@@ -36,7 +36,7 @@ export async function take(site: Site, step: Step): Promise<boolean> {
     ...outages
       .filter(([, seconds]) => seconds > step.outageS)
       .map(([name]) => `${name} was down for longer than ${step.outageS} s`),
-    ...seenTwice(site.machines).map((what) => `ran twice: ${what}`),
+    ...seenTwice(site.members).map((what) => `ran twice: ${what}`),
     ...resets()
       .slice(resetsBefore)
       .filter((node) => !harm.has(node))

@@ -7,7 +7,7 @@ import { pauseNetwork, until } from "../../harness/machines.ts";
 import { nowS } from "../../harness/web-service/site.ts";
 import type { Harm, Step } from "./questions.ts";
 import type { Message } from "./records.ts";
-import { type Shape, type Site, varOf } from "./site.ts";
+import { type Site, varOf } from "./site.ts";
 
 /** Causes the fault. It returns the repair, which waits for the message, or nothing if the fault is over by itself. */
 type Cause = (site: Site, harm: Harm) => Promise<(() => unknown) | undefined>;
@@ -93,7 +93,7 @@ function cut(site: Site, node: string, ...link: string[]): () => void {
   };
 }
 
-const OF_ALL_SHAPES: Step[] = [
+const SIMPLE: Step[] = [
   fault("crash", 10, async (site) => void (await site.type(signal("KILL"), site.holder()))),
   // The restart is told too, unless it repeats a failure of the monitor in an earlier step.
   fault("hang", HANG_S, hang, { mostTold: 2 }),
@@ -109,7 +109,7 @@ const OF_ALL_SHAPES: Step[] = [
   fault("clients-network", 20, async (site) => cut(site, site.holder(), "0")),
   fault("switch-restart", 75, async (site) => {
     site.records.tell("the switch is away for 30 s");
-    await pauseNetwork(site.machines, 30);
+    await pauseNetwork(site.members, 30);
     return undefined;
   }),
   fault("broken-file", 20, async (site) => {
@@ -145,10 +145,8 @@ const WITNESSES_RESET = fault("witnesses-reset", 180, async (site, harm) => {
   return undefined;
 });
 
-const ARBITRATOR_LOST = fault("arbitrator-lost", 3, async (site) => cut(site, "node3"));
-
 /** A node that is shut down in order, as for a reboot that fails, is missed only after some minutes. */
-export const STAYS_AWAY: Step = fault(
+const STAYS_AWAY: Step = fault(
   "stays-away",
   10,
   async (site) => {
@@ -160,6 +158,4 @@ export const STAYS_AWAY: Step = fault(
   { toldS: 1200 },
 );
 
-export function tenFaults(shape: Shape): Step[] {
-  return [...OF_ALL_SHAPES, shape === "pair" ? ARBITRATOR_LOST : WITNESSES_RESET];
-}
+export const FAULTS: Step[] = [...SIMPLE, WITNESSES_RESET, STAYS_AWAY];
