@@ -1,5 +1,5 @@
 /** Makes a cluster with its services and their clients out of blank machines. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { $ } from "bun";
 import { LAB, STATE } from "../harness/machines.ts";
@@ -42,18 +42,20 @@ export async function build(world: World, started: DisposableStack): Promise<voi
   // The machines see the load of the host.
   await world.must("node1", "pcs property set load-threshold=0%");
   await cluster.extend?.(world);
-  for (const service of services)
-    await world.must(
-      "node1",
-      `muster example ${wordsOf(world, service)} >/lab/${service.name}.yaml`,
-    );
-  for (const { name, restrict } of services) {
-    const nodes = cluster.nodesOf?.[name];
-    await world.must("node1", `muster apply /lab/${name}.yaml --yes`);
-    const others = nodesOf(cluster).filter((node) => nodes?.includes(node) === false);
-    if (nodes && restrict) await world.must("node1", restrict(nodes, others));
-  }
+  for (const service of services) await addService(world, service);
   for (const service of services) startClient(world, service, started);
+}
+
+/** Its file stays in /lab, where every node finds it. */
+async function addService(world: World, service: Service): Promise<void> {
+  const [name, nodes] = [`${service.name}.yaml`, world.cluster.nodesOf?.[service.name]];
+  await world.must("node1", `muster example ${wordsOf(world, service)} >/lab/${name}`);
+  if (nodes && service.restrict) {
+    const file = join(STATE, "fence", name);
+    const others = nodesOf(world.cluster).filter((node) => !nodes.includes(node));
+    writeFileSync(file, service.restrict(readFileSync(file, "utf8"), nodes, others));
+  }
+  await world.must("node1", `muster apply /lab/${name} --yes --wait`);
 }
 
 function wordsOf(world: World, service: Service): string {

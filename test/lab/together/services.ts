@@ -19,8 +19,8 @@ export interface Service {
   everyS: number;
   /** What the guide asks for before `muster apply`, apart from that in services/root.sh. */
   prepare?: (world: World, nodes: string[]) => Promise<unknown>;
-  /** A shell line that keeps it off the other nodes, if its guide does that without `nodes=`. */
-  restrict?: (nodes: string[], others: string[]) => string;
+  /** Edits its file to keep it off the other nodes, if its guide does that without `nodes=`. */
+  restrict?: (file: string, nodes: string[], others: string[]) => string;
   /** A shell line that sends the signal to its processes on a node. */
   signal?: (name: string) => string;
   /** A shell line that prints the numbers of the writes that the serving node has. */
@@ -80,9 +80,7 @@ export const SERVICES: Service[] = [
         ${PSQL} 'create user app; create table written (n int); grant all on written to app'
         pg_ctlcluster 17 main stop`,
       ),
-    restrict: (nodes, others) =>
-      `pcs constraint location postgres-clone avoids ${others.join(" ")}
-      pcs resource meta postgres-clone clone-max=${nodes.length}; pcs resource cleanup postgres`,
+    restrict: banDatabase,
     signal: (name) =>
       `main=$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid); kill -${name} $main $(pgrep -P $main)`,
     stored: `${PSQL} 'select n from written'`,
@@ -106,6 +104,13 @@ async function fillSiteDisk(world: World, [first]: string[]): Promise<void> {
     systemctl stop mariadb; install -d -o www-data /srv/shop/uploads
     mount ${SITE_DISK} /mnt; cp -a --parents /var/lib/mysql /srv/shop /mnt; umount /mnt`,
   );
+}
+
+function banDatabase(file: string, nodes: string[], others: string[]): string {
+  const bans = others.map((node) => `{resource: postgres-clone, node: ${node}, score: -INFINITY}`);
+  return file
+    .replace("notify: true", `$&, clone-max: ${nodes.length}`)
+    .replace(/^constraints:\n/m, `$&  location: [${bans.join(", ")}]\n`);
 }
 
 /** Each promotion begins a timeline. No primary may take a write once its successor has acknowledged one. */
