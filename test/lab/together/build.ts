@@ -46,6 +46,12 @@ export async function build(world: World, started: DisposableStack): Promise<voi
   for (const service of services) startClient(world, service, started);
 }
 
+/** With exit code 3, the configuration has changed since the plan, and the command asks to be repeated. */
+function applying(file: string): string {
+  const line = `muster apply ${file} --yes --wait`;
+  return `${line} || { test $? = 3 && ${line}; }`;
+}
+
 /** Its file stays in /lab, where every node finds it. */
 async function addService(world: World, service: Service): Promise<void> {
   const [name, nodes] = [`${service.name}.yaml`, world.cluster.nodesOf?.[service.name]];
@@ -55,7 +61,7 @@ async function addService(world: World, service: Service): Promise<void> {
     const others = nodesOf(world.cluster).filter((node) => !nodes.includes(node));
     writeFileSync(file, service.restrict(readFileSync(file, "utf8"), nodes, others));
   }
-  await world.must("node1", `muster apply /lab/${name} --yes --wait`);
+  await world.must("node1", applying(`/lab/${name}`));
 }
 
 function wordsOf(world: World, service: Service): string {

@@ -37,7 +37,10 @@ export class Play {
 
   async play(sequence: Sequence, before: Overview): Promise<Story> {
     const [world, watch] = [this.#world, this.#watch];
-    const checked = (await world.ask<Checked>(world.desk(), "muster check"))?.json;
+    // It takes seconds, and only predicts what the loss of a machine costs.
+    const checked = sequence.some(({ event }) => event.harm !== undefined)
+      ? (await world.ask<Checked>(world.desk(), "muster check"))?.json
+      : { failures: [], findings: [] };
     ensure(checked?.failures !== undefined, "muster check has not answered");
     const happenings = sequence.map(({ event, suffix, afterS }): Happening => {
       return { event, afterS, target: targetOf(world, suffix, before) };

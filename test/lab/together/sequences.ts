@@ -23,7 +23,9 @@ export function parse(word: string, cluster: Cluster): Sequence {
     }
     const [name, given] = part.split(":");
     const known = eventsOf(cluster);
-    const event = [...known, ...PLANTED].find((each) => each.name === name);
+    const rows = [...known, ...PLANTED];
+    const event =
+      rows.find((each) => each.name === part) ?? rows.find((each) => each.name === name);
     ensure(
       event !== undefined,
       `${cluster.name} has no event '${name}'. It has: ${known.map((each) => each.name).join(" ")}`,

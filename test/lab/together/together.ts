@@ -43,7 +43,9 @@ const { values, positionals } = parseArgs({
 });
 const [names, ...words] = positionals;
 if (names === undefined) {
-  const events = EVENTS.map(({ name, targets }) => `${name}:${targets.join("|")}`);
+  const events = EVENTS.map(({ name, targets }) =>
+    targets.length > 1 ? `${name}:${targets.join("|")}` : name,
+  );
   console.log([...events, "", ...shares()].join("\n"));
   process.exit();
 }

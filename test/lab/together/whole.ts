@@ -9,7 +9,7 @@ import { nowS, type World, within } from "./world.ts";
 /** Longer than a boot, a fencing and the copy of a database. */
 const WHOLE_S = 150;
 /** What the cluster has not mended by itself in this time, the administrator mends as the status says. */
-const PATIENCE_S = 30;
+const PATIENCE_S = 12;
 
 function lacksOf(world: World, status: Overview | undefined): string[] {
   if (status?.engine !== "running" || status.dc === null) return ["a running cluster"];

@@ -240,7 +240,7 @@ export const COMMAND_EVENTS: Event[] = [
     end: (world, { node }) => world.order("pcs cluster start", { node }),
   },
   {
-    name: "stop-cluster-all",
+    name: "stop-cluster:all",
     targets: ["all"],
     types: ["pcs cluster stop", "pcs cluster start"],
     stopsServices: true,

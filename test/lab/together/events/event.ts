@@ -16,7 +16,7 @@ export interface Target {
 }
 
 export interface Event {
-  /** The same as in the simulator. */
+  /** The same as in the simulator. It includes the suffix if that makes it another event, as in `cut:all`. */
   name: string;
   /** The suffixes that a seed can draw. The first that a cluster has is the default. */
   targets: string[];

@@ -84,7 +84,7 @@ export const MACHINE_EVENTS: Event[] = [
     end: powerOn,
   },
   {
-    name: "blackout",
+    name: "power-loss:all",
     targets: ["all"],
     harm: "breaks",
     stopsServices: true,
@@ -93,7 +93,7 @@ export const MACHINE_EVENTS: Event[] = [
     end: powerOn,
   },
   {
-    name: "blackout-one-stays-off",
+    name: "stays-off-after-power-cut",
     targets: ["site", "standby", "remote"],
     // A pair that boots waits for both nodes.
     fits: ({ members }) => members.length > 2,
@@ -125,6 +125,16 @@ export const MACHINE_EVENTS: Event[] = [
     end: (world, { node }) => world.type(node, "nft delete table inet ring"),
   },
   {
+    // Both nodes still reach the clients and the arbitrator.
+    name: "split",
+    targets: ["all"],
+    fits: ({ members, isStateless }) => members.length === 2 && !isStateless,
+    harm: "isolates",
+    outageS: FAILOVER_S,
+    begin: (world) => world.lab("block", "node1", "node2"),
+    end: (world) => world.lab("unblock", "node1", "node2"),
+  },
+  {
     name: "cut-clients",
     targets: ["web", "primary", "standby"],
     outageS: MOVE_S + 10,
@@ -139,7 +149,7 @@ export const MACHINE_EVENTS: Event[] = [
     end: byLab("heal", "1"),
   },
   {
-    name: "switch-restart",
+    name: "cut:all",
     targets: ["all"],
     harm: "isolates",
     stopsServices: true,
@@ -179,7 +189,7 @@ export const MACHINE_EVENTS: Event[] = [
     end: powerOn,
   },
   {
-    name: "shutdown-all",
+    name: "shutdown:all",
     targets: ["all"],
     harm: "removes",
     stopsServices: true,
