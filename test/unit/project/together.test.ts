@@ -127,7 +127,7 @@ describe("the judge", () => {
     expect(failed({}, { allowedS: 20 })).toEqual([2]);
     expect(failed({ resets: ["node3"] })).toEqual([3]);
     expect(failed({ polls: [poll(30, "running")] })).toEqual([4]);
-    expect(failed({ polls: [poll(60, "down")] })).toEqual([4]);
+    expect(failed({ polls: [poll(60, "down"), poll(67, "down")] })).toEqual([4]);
     expect(failed({ orders: [{ line: "move", code: 1, isTrue: true }] })).toEqual([4]);
     expect(failed({ reports: [report(20_000)] })).toEqual([5]);
     expect(failed({ reports: [report(40_000)] })).toEqual([5]);

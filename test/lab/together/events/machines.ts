@@ -200,7 +200,8 @@ export const MACHINE_EVENTS: Event[] = [
   {
     name: "full-disk",
     targets: MACHINES,
-    outageS: FAILOVER_S,
+    // Nothing moves by itself, because the other disks usually fill up next. The status has to advise.
+    outageS: Infinity,
     begin: (_, { node }) => $`dd if=/dev/zero of=${fillerOf(node)} bs=1M`.nothrow().quiet(),
     end: async (_, { node }) => rmSync(fillerOf(node), { force: true }),
   },

@@ -3,6 +3,8 @@ import { lengthOf, type Poll, type ServiceStory, type Story } from "./story.ts";
 
 /** The status may take this long to notice a change: a silent node counts as lost after 7 s, and monitors run every 10 s. */
 const NOTICE_S = 15;
+/** A service that has started may take this long to give its first answer. */
+const FIRST_ANSWER_S = 3;
 const TOLERANCE = { share: 0.1, leastS: 5 };
 
 const seconds = (value: number): string => `${value.toFixed(1)} s`;
@@ -54,7 +56,7 @@ function lieOf(
   const said = status.services.find((each) => each.name === id);
   if (said === undefined) return undefined;
   const sinceS = fromS - NOTICE_S;
-  const isDown = outages.some((each) => each.fromS < sinceS && atS < each.toS);
+  const isDown = outages.some((each) => each.fromS < sinceS && atS + FIRST_ANSWER_S < each.toS);
   // In maintenance nothing is monitored, and the status says so.
   if (isDown && said.state === "running" && said.managed)
     return `${node} said that ${name} serves, while its client got no answer`;
@@ -64,7 +66,15 @@ function lieOf(
   const untilS = atS + NOTICE_S;
   const isServed =
     untilS < story.toS && !outages.some((each) => each.fromS < untilS && sinceS < each.toS);
-  if (isServed && said.state !== "running")
+  // One answer may fall into a move that is too short for a client to notice.
+  const isRepeated = story.polls.some(
+    (each) =>
+      each.node === node &&
+      each.atS !== atS &&
+      Math.abs(each.atS - atS) < NOTICE_S &&
+      each.status.services.some((other) => other.name === id && other.state === said.state),
+  );
+  if (isServed && said.state !== "running" && isRepeated)
     return `${node}${status.quorate ? "" : ", without quorum,"} said that ${name} is ${said.state}, while its client was served`;
   return undefined;
 }
