@@ -36,6 +36,7 @@ const fromElsewhere =
     });
 
 const serves: Effect = (_, { service }) => isServed(service, 0);
+const allServe: Effect = (world) => world.services.every((each) => isServed(each, 0));
 const hasMoved: Effect = (world, { service, other }) =>
   isServed(service, 0) && (service.host === undefined || world.holders(service).join() === other);
 const isEmpty: Effect = (world, { node }) =>
@@ -138,7 +139,7 @@ export const COMMAND_EVENTS: Event[] = [
     fits: ({ isStateless }) => !isStateless,
     harm: "breaks",
     outageS: FAILOVER_S,
-    begin: fromElsewhere(({ node }) => `muster drill --fence ${node} --wait 100 --yes`),
+    begin: fromElsewhere(({ node }) => `muster drill --fence ${node} --wait 100 --yes`, allServe),
   },
   {
     name: "rolling-restart",

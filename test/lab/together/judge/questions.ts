@@ -151,6 +151,6 @@ export interface Failure {
 
 export function judge(story: Story): Failure[] {
   return QUESTIONS.flatMap(({ ask }, at) =>
-    [...ask(story)].map((text) => ({ question: at + 1, text })),
+    [...new Set(ask(story))].map((text) => ({ question: at + 1, text })),
   );
 }
