@@ -160,7 +160,7 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
     // An outage that is listed can have begun before the period.
     const fromMs = Math.min(...timeline.outages.map(({ atMs }) => atMs)) - 60_000;
     const record = new RecordedOutages(
-      await recordInPassing({ fromMs, toMs: nowMs }, true),
+      await recordInPassing({ fromMs, toMs: nowMs }, nowMs),
       own.cib,
     );
     for (const outage of timeline.outages) outage.services = record.ofServices(outage.absences);

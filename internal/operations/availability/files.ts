@@ -1,6 +1,7 @@
 /** This node's copy of the record: one file for each month, and one that says how far its own events are in them. */
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { z } from "zod";
 import { inClusterFolder, readRegular, writeAtomic } from "../../host/files/mod.ts";
 import { giveToCluster, Paths, underRoot } from "../../host/os/mod.ts";
 import {
@@ -18,6 +19,11 @@ import {
 } from "../../reports/availability/mod.ts";
 
 const POSITION = "position";
+const ANSWERS = "answers";
+
+/** What the nodes have last told the status. It is never added to the months, since its last minutes may be revised. */
+const Answers = z.object({ atMs: z.number(), areAll: z.boolean(), lanes: z.string() });
+type Answers = z.infer<typeof Answers>;
 
 export interface Period {
   fromMs: number;
@@ -94,4 +100,16 @@ export function readPosition(): Position | null {
 
 export function writePosition(position: Position): void {
   write(POSITION, JSON.stringify(position));
+}
+
+export function readAnswers(): Answers | null {
+  try {
+    return Answers.parse(JSON.parse(read(ANSWERS) ?? ""));
+  } catch {
+    return null;
+  }
+}
+
+export function writeAnswers(answers: Answers): void {
+  write(ANSWERS, JSON.stringify(answers));
 }

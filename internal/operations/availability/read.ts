@@ -25,10 +25,8 @@ import { latestLanes, thoroughWitness } from "./own.ts";
 const USUAL_MS = 30 * 86_400_000;
 /** After many faults, a node needs a second of processor time, which a busy one gets slowly. */
 const PEER_MS = 30_000;
-/** Whoever has asked for something else does not wait longer for the record. */
-const IN_PASSING_MS = 3_000;
 
-async function recordOfAll(
+export async function recordOfAll(
   period: Period,
   nodes: [node: string, timeoutMs: number][],
 ): Promise<{ lanes: Lanes; unanswered: Availability["unanswered"]; xml: string | null }> {
@@ -38,20 +36,6 @@ async function recordOfAll(
   ]);
   const all = merge([latestLanes(witness), lanesIn(readMonths(period).values()), others]);
   return { lanes: clip(settled(all), period), unanswered, xml: witness.records.cib };
-}
-
-/**
- * The record for the status and the timeline. With `withLatest`, it has what the present nodes have not stored yet.
- * It is empty if the caller may not read it.
- */
-export async function recordInPassing(period: Period, withLatest: boolean): Promise<Lanes> {
-  try {
-    if (!withLatest) return clip(settled(lanesIn(readMonths(period).values())), period);
-    return (await recordOfAll(period, await otherMembers(IN_PASSING_MS, true))).lanes;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EACCES") return new Map();
-    throw error;
-  }
 }
 
 /** The report has the services that are configured now, and then those that were deleted during or after the period. */

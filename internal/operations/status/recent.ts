@@ -3,7 +3,7 @@
 import { callersReadAccess } from "../../command-support/cluster/mod.ts";
 import type { Lanes } from "../../reports/availability/mod.ts";
 import type { Overview } from "../../reports/status/mod.ts";
-import { lastRunOf } from "../../reports/timeline/mod.ts";
+import { is, lastRunOf } from "../../reports/timeline/mod.ts";
 import { incidentsIn, readLogs } from "../incident/mod.ts";
 
 const DAY_MS = 86_400_000;
@@ -13,12 +13,10 @@ const MOST_ABSENCES = 50;
 /** Reading the logs takes time, so it waits until a failover has come to rest. */
 const SETTLED_MS = 1_500;
 const REREAD_MS = 600_000;
-/** Within two rounds of upkeep, the files of every node have what any node has seen. */
-const UNSHARED_MS = 2_100_000;
 
 interface Past {
   recent: Overview["recent"];
-  /** The record of the last days, if the other nodes have been asked for it. */
+  /** The record of the last days, with what the other nodes have seen of late. */
   shared?: Lanes;
 }
 
@@ -42,10 +40,12 @@ async function readPast(overview: Overview, days: number): Promise<Past> {
   );
   // This node has seen no fault, and has not been out.
   if (lastMs < sinceMs) return { recent: [] };
-  const asks = lastMs > nowMs - UNSHARED_MS && isAtRest(overview);
+  // A node that has returned may know more.
+  const metMs = logged.facts.lines.findLast((line) => is(line, "snapshot"))?.atMs ?? 0;
+  const changedMs = isAtRest(overview) ? Math.max(lastMs, metMs) : null;
   const { recordInPassing } = await import("../availability/mod.ts");
   const { RecordedOutages } = await import("../../reports/availability/mod.ts");
-  const lanes = await recordInPassing({ fromMs: nowMs - days * DAY_MS, toMs: nowMs }, asks);
+  const lanes = await recordInPassing({ fromMs: nowMs - days * DAY_MS, toMs: nowMs }, changedMs);
   const recent = new RecordedOutages(lanes, logged.part.cib)
     .complete(own, sinceMs)
     .slice(-MOST_INCIDENTS)
@@ -55,7 +55,7 @@ async function readPast(overview: Overview, days: number): Promise<Past> {
       absences: absences.slice(0, MOST_ABSENCES),
       services: services.slice(0, MOST_ABSENCES),
     }));
-  return { recent, ...(asks && { shared: lanes }) };
+  return { recent, shared: lanes };
 }
 
 /** During a failover, the status waits for no other node. */
@@ -70,12 +70,12 @@ function isAtRest({ engine, quorate, nodes, services }: Overview): boolean {
 
 async function readDays(overview: Overview, shared?: Lanes): Promise<Overview["days"]> {
   const period = { fromMs: Date.now() - DAYS * DAY_MS, toMs: Date.now() };
-  const lanes =
-    shared ?? (await (await import("../availability/mod.ts")).quickLanes(overview, period));
-  if (lanes === null) return undefined;
-  const { figuresOf, laneKey, shareOf, stripOf } = await import(
+  const own = await (await import("../availability/mod.ts")).quickLanes(overview, period);
+  if (own === null) return undefined;
+  const { figuresOf, laneKey, merge, shareOf, stripOf } = await import(
     "../../reports/availability/mod.ts"
   );
+  const lanes = merge([own, shared ?? new Map()]);
   return Object.fromEntries(
     overview.services.map(({ name }) => {
       const lane = lanes.get(laneKey("service", name)) ?? [];

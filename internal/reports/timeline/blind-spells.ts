@@ -74,6 +74,28 @@ export function blindRemarks(facts: Facts, sinceMs: number): Message[] {
   return remarks.length === 0 ? [] : [...remarks, say("ask-others")];
 }
 
+/** Whether the members that the witness met after its return ran the service, before anything else happened to it. */
+export function isFoundElsewhere(
+  { lines, operations }: Facts,
+  { resource, promoted }: Pick<Instance, "resource" | "promoted">,
+  back: Line,
+): boolean {
+  const next = operations.find((each) => each.resource === resource && each.atMs > back.atMs);
+  return lines.some(
+    (line) =>
+      is(line, "snapshot") &&
+      line.atMs >= back.atMs &&
+      line.atMs < (next?.atMs ?? Infinity) &&
+      line.event.instances.some(
+        (each) =>
+          each.resource === resource &&
+          (each.promoted || !promoted) &&
+          each.node !== back.node &&
+          line.event.members.includes(each.node),
+      ),
+  );
+}
+
 /** Whether the first news of a service after `sinceMs` shows that nobody had taken it over. */
 export function isFoundDown(
   facts: Facts,

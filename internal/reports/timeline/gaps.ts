@@ -1,6 +1,13 @@
 /** Follows where each resource runs, and notes the times in which it ran nowhere. */
 
-import { engineStartsOf, isFoundDown, returnsOf, type Spell, spellBefore } from "./blind-spells.ts";
+import {
+  engineStartsOf,
+  isFoundDown,
+  isFoundElsewhere,
+  returnsOf,
+  type Spell,
+  spellBefore,
+} from "./blind-spells.ts";
 import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, is, type Line, type LineOf } from "./line.ts";
@@ -71,7 +78,9 @@ export function gapsOf(facts: Facts): Gap[] {
     tracker.forget(
       node,
       spellBefore(line, facts),
-      ({ resource, promoted }) => !isFoundDown(facts, resource, promoted, atMs),
+      (service) =>
+        isFoundElsewhere(facts, service, line) ||
+        !isFoundDown(facts, service.resource, service.promoted, atMs),
     );
     watchFrom(atMs);
   };

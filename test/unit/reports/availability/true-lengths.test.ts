@@ -129,6 +129,20 @@ describe("a node that loses both others", () => {
   });
 });
 
+test("a start after a later power cut does not prolong what the others had taken over", () => {
+  const b = part("b", [
+    ...begin("b"),
+    ...lose(107, "a", "c"),
+    [107, quorum(false, 1)],
+    ...both(108, "stop", "b"),
+    [160, quorum(true, 3)],
+    [160, snapshot(ALL, "c")],
+    ...boot(300, "b", 280),
+    ...both(303, "start", "b"),
+  ]);
+  expect(absences(timeline(b))).toEqual(["shop-group 300-303"]);
+});
+
 describe("a node that the ring has lost, and that lives on", () => {
   const takeOver: Story = [...lose(107, "b"), fenced(130, "b"), ...both(131, "start", "a")];
   const survivor = (follows = true) => part("a", [...begin("a"), ...takeOver], follows);
