@@ -10,16 +10,26 @@ const MOST_COMMANDS = 3;
 const EFFECT_S = 45;
 
 /** Commands by which the administrator vouches that the nodes in the first group are off. */
-const VOUCHING = [/^pcs stonith confirm (\w+)/];
-/** The findings that say that their command gives up data. */
-const GIVING_UP = ["promotion-waits", "replica-waits"];
+const VOUCHING = [/^pcs stonith confirm (\w+)/, /^muster node lost ([\w ]+)/];
+/** The findings whose `fix` gives up data, and that say so. Any `lastResort` does. */
+const GIVING_UP = ["replica-waits"];
 
-export function commandOf({ fix, messages }: Finding): string {
-  // The order to promote is not offered to scripts, so only the values of the sentence have it.
-  if (messages?.next.code !== "promotion-waits.force") return fix;
+function lastResortOf({ lastResort, messages }: Finding): string | undefined {
+  // Up to 0.7.0, only the values of the sentence had it.
+  if (messages?.next.code !== "promotion-waits.force") return lastResort;
   const { node, order } = messages.next.values as Record<string, string>;
-  return `pcs node attribute ${node} ${order}`;
+  return lastResort ?? `pcs node attribute ${node} ${order}`;
 }
+
+const commandOf = (finding: Finding): string => lastResortOf(finding) ?? finding.fix;
+
+/** The nodes of which the command says that they are off. */
+export const vouchedBy = (line: string): string[] =>
+  VOUCHING.flatMap((pattern) => pattern.exec(line)?.[1]?.split(" ") ?? []);
+
+/** With the answer to its question. */
+export const agreed = (line: string): string =>
+  /^muster (node lost|undo) /.test(line) ? `${line} --yes` : line;
 
 /** The findings about the present state, as opposed to those about a failure that may come. */
 export const presentOf = (findings: Finding[]): Finding[] =>
@@ -45,8 +55,8 @@ export async function followAdvice(world: World, down: () => string[]): Promise<
     const next = offered.find((each) => !untrue.includes(each));
     if (next === undefined) break;
     advice.typed.push(commandOf(next));
-    const { code } = await world.type(node, `yes | ${commandOf(next)}`);
-    advice.givesUpData ||= GIVING_UP.includes(next.kind);
+    const { code } = await world.type(node, agreed(commandOf(next)));
+    advice.givesUpData ||= GIVING_UP.includes(next.kind) || lastResortOf(next) !== undefined;
     advice.hasHelped = await within(code === 0 ? EFFECT_S : 0, () => down().length === 0);
   }
   advice.hasHelped ||= down().length === 0;
@@ -54,6 +64,5 @@ export async function followAdvice(world: World, down: () => string[]): Promise<
 }
 
 function isTruthful(world: World, line: string): boolean {
-  const nodes = VOUCHING.flatMap((pattern) => pattern.exec(line)?.[1]?.split(" ") ?? []);
-  return nodes.every((node) => world.keptOff.has(node) && !world.isOn(node));
+  return vouchedBy(line).every((node) => world.keptOff.has(node) && !world.isOn(node));
 }

@@ -20,6 +20,7 @@ export function hasTarget(cluster: Cluster, suffix: string): boolean {
   const service = serviceOf(suffix === "standby" ? "primary" : suffix);
   if (service !== undefined) return service.isStateless === true || !cluster.isStateless;
   const nodes = FIXED[suffix]?.(cluster) ?? nodesOf(cluster).filter((node) => node === suffix);
+  if (suffix === "others") return cluster.members.length > 2;
   return suffix === "dc" || nodes.length > 0;
 }
 
@@ -35,6 +36,9 @@ export function targetOf(world: World, suffix: string, status: Overview): Target
   const other = others.find((node) => node > place) ?? others[0]!;
   const named =
     suffix === "dc" ? status.dc! : isStandby ? other : serviceOf(suffix) ? place : suffix;
-  const nodes = FIXED[suffix]?.(world.cluster) ?? [named];
+  const primary = suffix === "others" && placeOf(serviceOf("primary")!, status);
+  const nodes = primary
+    ? world.cluster.members.filter((node) => node !== primary)
+    : (FIXED[suffix]?.(world.cluster) ?? [named]);
   return { nodes, node: nodes[0]!, service, other };
 }

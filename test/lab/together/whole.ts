@@ -1,6 +1,6 @@
 /** Whether a cluster is as good as new, so that the next sequence can begin. */
 import type { Overview } from "../../../internal/reports/status/mod.ts";
-import { commandOf, presentOf } from "./advice.ts";
+import { agreed, presentOf, vouchedBy } from "./advice.ts";
 import { isServed } from "./clients.ts";
 import { nodesOf } from "./clusters.ts";
 import type { Watch } from "./watch.ts";
@@ -38,10 +38,10 @@ export async function makeWhole(world: World, watch: Watch): Promise<string[]> {
     return lacks.length === 0;
   };
   while (!(await within(PATIENCE_S, isWhole, 1)) && nowS() - sinceS < WHOLE_S) {
-    const lines = presentOf(watch.latest(sinceS)?.findings ?? []).map(commandOf);
-    // Nobody vouches for a node here, or gives up data that a returning node has.
+    const lines = presentOf(watch.latest(sinceS)?.findings ?? []).map(({ fix }) => fix);
+    // All machines are on, so nobody vouches for one.
     for (const line of new Set(lines))
-      if (line !== "" && !/confirm|-promote=/.test(line)) await world.type(world.desk(), line);
+      if (line !== "" && vouchedBy(line).length === 0) await world.type(world.desk(), agreed(line));
   }
   return lacks;
 }

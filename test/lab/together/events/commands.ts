@@ -267,7 +267,23 @@ export const COMMAND_EVENTS: Event[] = [
     begin: fromElsewhere(({ node }) => `pcs stonith fence ${node}`),
   },
   {
-    // troubleshooting.md, "Quorum is lost", when the other members are really dead.
+    // bad-night.md. The database then waits for a second command, which the status has to give.
+    name: "node-lost",
+    targets: ["others"],
+    types: ["node lost"],
+    harm: "breaks",
+    outageS: Infinity,
+    async begin(world, { nodes }) {
+      await Promise.all(nodes.map((node) => world.powerOff(node)));
+      await sleepS(12);
+      await world.order(`muster node lost ${nodes.join(" ")} --yes`);
+    },
+    async end(world, { nodes }) {
+      for (const node of nodes) await world.powerOn(node).then(() => sleepS(10));
+    },
+  },
+  {
+    // The same with the steps of pcs, when the other members are really dead.
     name: "go-on-alone",
     targets: ["primary", "standby"],
     types: ["pcs stonith confirm", "pcs quorum expected-votes"],
@@ -286,7 +302,7 @@ export const COMMAND_EVENTS: Event[] = [
     end: (world) => Promise.all(world.cluster.members.map((node) => world.powerOn(node))),
   },
   {
-    // The same section, by an administrator who takes a node's word that the others are gone.
+    // By an administrator who takes a node's word that the others are gone.
     name: "expected-votes",
     targets: ["standby", "primary"],
     types: ["pcs quorum expected-votes"],
