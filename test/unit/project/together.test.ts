@@ -79,6 +79,7 @@ describe("sequences", () => {
 describe("the judge", () => {
   const status = (state: string) => ({
     quorate: true,
+    findings: [],
     services: [{ name: "shop", state, managed: true }],
   });
   const poll = (atS: number, state: string) => {

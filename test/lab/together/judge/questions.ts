@@ -74,7 +74,11 @@ function lieOf(
       Math.abs(each.atS - atS) < NOTICE_S &&
       each.status.services.some((other) => other.name === id && other.state === said.state),
   );
-  if (isServed && said.state !== "running" && isRepeated)
+  // The states of a node that says that it cannot see the others are only about itself.
+  const isBlind = status.findings.some(
+    ({ messages }) => messages?.text.code === "no-quorum.unseen",
+  );
+  if (isServed && said.state !== "running" && isRepeated && !isBlind)
     return `${node}${status.quorate ? "" : ", without quorum,"} said that ${name} is ${said.state}, while its client was served`;
   return undefined;
 }
