@@ -20,6 +20,8 @@ export interface Witness {
 
 /** A position that lies further ahead stems from a clock that was wrong. */
 const AHEAD_MS = 3_600_000;
+/** A new node can lose its power before it has first stored its record. So the record begins with an earlier start within this time. */
+const UNKEPT_MS = 900_000;
 
 /** From `last` up to `toMs`. Without `last`, the record begins with the engine's latest start. */
 export function observe(
@@ -57,8 +59,11 @@ export function observe(
 function startOf(last: Position | null, { lines }: Facts, toMs: number): Position {
   const blind = { isWatching: false, down: [], places: [], nodes: [] };
   const own = lines.filter((line) => line.stored && isOfEngine(line));
-  if (last === null || last.atMs > toMs + AHEAD_MS)
-    return { ...blind, atMs: own.findLast((line) => is(line, "engine-started"))?.atMs ?? toMs };
+  if (last === null || last.atMs > toMs + AHEAD_MS) {
+    const starts = own.filter((line) => is(line, "engine-started")).map(({ atMs }) => atMs);
+    const latestMs = starts.at(-1) ?? toMs;
+    return { ...blind, atMs: starts.find((ms) => ms > latestMs - UNKEPT_MS) ?? latestMs };
+  }
   const areEventsLost = (own[0]?.atMs ?? Infinity) > last.atMs;
   return areEventsLost ? { ...blind, atMs: last.atMs } : last;
 }

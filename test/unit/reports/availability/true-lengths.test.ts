@@ -97,6 +97,13 @@ describe("a power cut of all nodes", () => {
     expect(downS(...parts)).toBe(103);
   });
 
+  test("counts in a cluster that is too young to have stored its record", () => {
+    const records = cut("a", 100);
+    const facts = timelineFactsOf([records], NOW_MS);
+    const { lanes } = observe({ records, facts, aliveMs: NOW_MS, present: null }, null, NOW_MS);
+    expect(figuresOf("shop", settled(lanes).get("service shop")!).unplannedMs).toBe(103_000);
+  });
+
   test("is not dated by one node, which may have died long before the others", () => {
     const [incident] = incidentsOf(timelineFactsOf([cut("c", 20)], NOW_MS), 0);
     expect(incident!.absences.map(downtimeText)).toEqual([
