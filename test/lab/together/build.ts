@@ -42,8 +42,18 @@ export async function build(world: World, started: DisposableStack): Promise<voi
   // The machines see the load of the host.
   await world.must("node1", "pcs property set load-threshold=0%");
   await cluster.extend?.(world);
+  surround(world, started);
   for (const service of services) await addService(world, service);
   for (const service of services) startClient(world, service, started);
+}
+
+function surround(world: World, started: DisposableStack): void {
+  const { surround: act } = world.cluster;
+  const tell = (error: Error): void => world.tell(error.message);
+  void within(
+    Infinity,
+    async () => started.disposed || !act || void (await act(world).catch(tell)),
+  );
 }
 
 /** With exit code 3, the configuration has changed since the plan, and the command asks to be repeated. */

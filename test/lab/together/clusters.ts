@@ -1,4 +1,6 @@
 /** The table of clusters. Each is built by the manual's commands, and then gets all services that it can run. */
+import { join } from "node:path";
+import { STATE } from "../harness/machines.ts";
 import { DISKS, WATCHDOG } from "../harness/watchdogs/hardware.ts";
 import type { World } from "./world.ts";
 
@@ -15,8 +17,10 @@ export interface Cluster {
   switchesOff?: true;
   /** It is not meant for services that have data or must run only once. */
   isStateless?: true;
-  /** The floating addresses, if they are not in the nodes' own network. `suffix` is for `muster example`. */
+  /** The floating addresses, if they are not in the nodes' own network. `suffix` follows them in `muster example`. */
   addresses?: { network: string; suffix: string };
+  /** What the surroundings do twice a second. */
+  surround?: (world: World) => Promise<unknown>;
   /** The nodes of a service, by its name. By default, it may run on all. */
   nodesOf?: Record<string, string[]>;
   /** What follows `muster init`. */
@@ -28,6 +32,9 @@ export interface Cluster {
 const TWO = ["node1", "node2"];
 const THREE = [...TWO, "node3"];
 const BY_WATCHDOG = `--watchdog ${WATCHDOG}`;
+const PROVIDER = "/usr/local/sbin/route-address";
+/** Releases up to 0.7.0 cannot tell a provider. */
+const WITH_PROVIDER = `$(muster example --help | grep -q provider= && echo provider=${PROVIDER})`;
 
 export const CLUSTERS: Cluster[] = [
   { name: "three", members: THREE, spare: "node4", init: BY_WATCHDOG },
@@ -50,10 +57,18 @@ export const CLUSTERS: Cluster[] = [
     name: "routed",
     members: THREE,
     init: BY_WATCHDOG,
-    addresses: { network: "198.51.100", suffix: "/32@eth0" },
+    addresses: { network: "198.51.100", suffix: `/32@eth0 ${WITH_PROVIDER}` },
+    extend: addProvider,
+    surround: routeAsTold,
     tidy: routeByHand,
   },
   { name: "disks", members: THREE, init: `--disk ${DISKS[0]} ${BY_WATCHDOG}`, switchesOff: true },
+  {
+    name: "guests",
+    members: THREE,
+    init: `--fence 'fence_lab pcmk_host_list=${THREE}' --with-watchdog ${BY_WATCHDOG}`,
+    switchesOff: true,
+  },
   { name: "stateless", members: TWO, init: "--stateless", isStateless: true },
 ];
 
@@ -74,10 +89,30 @@ async function addRemotes(world: World): Promise<void> {
 }
 
 /** A provider sends an address to the machine that its own table names, whatever the machines announce. */
+function route(world: World, address: string, node: string): Promise<void> {
+  return world.lab("net", "ip", "route", "replace", address, "via", `10.77.0.1${node.at(-1)}`);
+}
+
+/** The program of clouds.md leaves its order in a file. */
+async function addProvider(world: World): Promise<void> {
+  const program = `'#!/bin/sh' 'echo $2 >/lab/order.$2.$$ && mv /lab/order.$2.$$ /lab/route.$1'`;
+  for (const node of world.machines)
+    await world.must(node, `printf '%s\\n' ${program} >${PROVIDER}; chmod 755 ${PROVIDER}`);
+}
+
+async function routeAsTold(world: World): Promise<void> {
+  for (const address of world.services.flatMap((each) => world.addressOf(each) ?? [])) {
+    const order = Bun.file(join(STATE, "fence", `route.${address}`));
+    if (!(await order.exists())) continue;
+    const node = (await order.text()).trim();
+    await order.delete();
+    await route(world, address, node);
+  }
+}
+
 async function routeByHand(world: World): Promise<void> {
   for (const service of world.services) {
     const [address, [node]] = [world.addressOf(service), world.holders(service)];
-    if (address !== undefined && node !== undefined)
-      await world.lab("net", "ip", "route", "replace", address, "via", `10.77.0.1${node.at(-1)}`);
+    if (address !== undefined && node !== undefined) await route(world, address, node);
   }
 }

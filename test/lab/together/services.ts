@@ -35,7 +35,7 @@ export interface Service {
 
 /** Debian's packages in the machines' root. */
 export const PACKAGES =
-  "resource-agents fence-agents-common adduser haproxy nginx php-fpm php-mysql mariadb-server postgresql python3 curl kmod e2fsprogs libfaketime";
+  "resource-agents fence-agents-common fence-agents-sbd adduser haproxy nginx php-fpm php-mysql mariadb-server postgresql python3 curl kmod e2fsprogs libfaketime";
 
 const SITE_DISK = "/dev/site";
 const PSQL = "cd /; setpriv --reuid postgres /usr/lib/postgresql/17/bin/psql -XqAtc";
