@@ -12,7 +12,8 @@ import type { Credentials } from "./certificate-store.ts";
 /** How long a closed connection may take to send its last bytes. */
 const LINGER_MS = 1_000;
 const REASONS: Record<string, string> = {
-  ECONNREFUSED: "connection refused (is corosync-qnetd running there?)",
+  // The runtime also reports a host that is off, or has no route, with this code.
+  ECONNREFUSED: "connection refused or no route (is the host up, and does corosync-qnetd run?)",
   ECONNRESET: "the connection was reset",
   ENOTFOUND: "the host name is not known",
   EHOSTUNREACH: "no route to the host",

@@ -1,9 +1,7 @@
 /** Whether machines that are said to be off still answer. Silence proves nothing, but an answer does. */
 import { lookup } from "node:dns/promises";
-import { connect } from "node:net";
-import { networkInterfaces } from "node:os";
 import { PORTS } from "../../administration/init/mod.ts";
-import { canonicalAddress } from "../../foundations/base/mod.ts";
+import { knock } from "../../host/health/mod.ts";
 import { within } from "../../host/os/mod.ts";
 
 /** Long enough for the kernel's three questions by ARP. */
@@ -19,12 +17,7 @@ export async function answering(hosts: readonly string[]): Promise<string[]> {
       ),
     ),
   );
-  const own = Object.values(networkInterfaces()).flatMap(
-    (all) => all?.map(({ address }) => canonicalAddress(address)) ?? [],
-  );
-  const addresses = [
-    ...new Set(found.flatMap((all) => all?.map(({ address }) => address) ?? [])),
-  ].filter((address) => !own.includes(canonicalAddress(address)));
+  const addresses = [...new Set(found.flatMap((all) => all?.map(({ address }) => address) ?? []))];
   const answers = await Promise.all(addresses.map(isThere));
   return addresses.filter((_, at) => answers[at]);
 }
@@ -38,18 +31,11 @@ async function isThere(address: string): Promise<boolean> {
   );
 }
 
-function takesOrRefuses(host: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect({ host, port: PORTS.pcsd });
-    const end = (hasAnswered: boolean): void => {
-      clearTimeout(timer);
-      socket.destroy();
-      resolve(hasAnswered);
-    };
-    const timer = setTimeout(() => end(false), PATIENCE_MS);
-    socket.on("connect", () => end(true));
-    socket.on("error", ({ code }: NodeJS.ErrnoException) => end(code === "ECONNREFUSED"));
-  });
+/** The runtime's own sockets would not do: they report every failed connection as refused, also if no machine is there. */
+async function takesOrRefuses(address: string): Promise<boolean> {
+  const { promise, resolve } = Promise.withResolvers<boolean>();
+  const end = knock(address, PORTS.pcsd, ({ miss }) => resolve(!miss || miss.code === "refused"));
+  return (await within(PATIENCE_MS, promise).finally(end)) === true;
 }
 
 async function ip(...words: string[]): Promise<string> {

@@ -53,3 +53,13 @@ test.skipIf(!hasNamespaces)(
   },
   60_000,
 );
+
+test.skipIf(!hasNamespaces)(
+  "a machine that is off shows no sign of life, and one without pcsd does",
+  () => {
+    const program = `const { answering } = await import("${HEALTH}/../../operations/setup/signs-of-life.ts");
+    console.log((await answering(["192.0.2.1", "192.0.2.2", "192.0.2.77", "203.0.113.1"])).join());`;
+    expect(run("", program)).toBe("192.0.2.2");
+  },
+  60_000,
+);
