@@ -36,7 +36,11 @@ export const presentOf = (findings: Finding[]): Finding[] =>
   findings.filter((each) => !isOfCheck(each));
 
 /** Follows the advice until no service is down. Each command is typed once. */
-export async function followAdvice(world: World, down: () => string[]): Promise<Advice> {
+export async function followAdvice(
+  world: World,
+  down: () => string[],
+  most = MOST_COMMANDS,
+): Promise<Advice> {
   const advice: Advice = {
     services: down(),
     findings: [],
@@ -45,7 +49,7 @@ export async function followAdvice(world: World, down: () => string[]): Promise<
     givesUpData: false,
     hasHelped: false,
   };
-  while (advice.typed.length < MOST_COMMANDS && !advice.hasHelped) {
+  while (advice.typed.length < most && !advice.hasHelped) {
     const node = world.desk();
     const findings = presentOf((await world.status(node))?.findings ?? []);
     if (advice.typed.length === 0) advice.findings = findings.map(({ id }) => id);

@@ -5,7 +5,7 @@ import { $ } from "bun";
 import { LAB, STATE } from "../harness/machines.ts";
 import { addHardware, removeHardware } from "../harness/watchdogs/hardware.ts";
 import { answersFile } from "./clients.ts";
-import { nodesOf } from "./clusters.ts";
+import { balancerPortOf, nodesOf } from "./clusters.ts";
 import { PACKAGES, type Service } from "./services.ts";
 import { type World, within } from "./world.ts";
 
@@ -76,9 +76,11 @@ async function addService(world: World, service: Service): Promise<void> {
 
 function wordsOf(world: World, service: Service): string {
   const [address, nodes] = [world.addressOf(service), world.cluster.nodesOf?.[service.name]];
+  const port = `balancer-port=${balancerPortOf(service)}`;
+  const suffix = world.cluster.addresses?.suffix ?? "";
   return [
     ...service.example.split(" ").map((word) => `'${word}'`),
-    ...(address ? [`address=${address}${world.cluster.addresses?.suffix ?? ""}`] : []),
+    ...(address ? [world.cluster.balancer ? port : `address=${address}${suffix}`] : []),
     ...(nodes ? [`nodes=${nodes}`] : []),
   ].join(" ");
 }

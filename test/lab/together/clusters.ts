@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { STATE } from "../harness/machines.ts";
 import { DISKS, WATCHDOG } from "../harness/watchdogs/hardware.ts";
+import type { Service } from "./services.ts";
 import type { World } from "./world.ts";
 
 export interface Cluster {
@@ -11,6 +12,10 @@ export interface Cluster {
   arbitrator?: string;
   /** A machine that is off until an event adds it. */
   spare?: string;
+  /** A machine with haproxy that has the services' addresses, and asks the nodes which of them serves. */
+  balancer?: string;
+  /** Its only events, if the others would show nothing new. */
+  only?: string[];
   /** The options of `muster init`. */
   init: string;
   /** The others switch off a node that they have lost, even if it has stopped its services. */
@@ -62,6 +67,7 @@ export const CLUSTERS: Cluster[] = [
     surround: routeAsTold,
     tidy: routeByHand,
   },
+  { name: "balanced", members: THREE, balancer: "node4", init: BY_WATCHDOG, extend: addBalancer },
   { name: "disks", members: THREE, init: `--disk ${DISKS[0]} ${BY_WATCHDOG}`, switchesOff: true },
   {
     name: "guests",
@@ -69,6 +75,7 @@ export const CLUSTERS: Cluster[] = [
     init: `--fence 'fence_lab pcmk_host_list=${THREE}' --with-watchdog ${BY_WATCHDOG}`,
     switchesOff: true,
   },
+  { name: "patient", members: THREE, init: `--pause 30 ${BY_WATCHDOG}`, only: ["named-pause"] },
   { name: "stateless", members: TWO, init: "--stateless", isStateless: true },
 ];
 
@@ -93,11 +100,50 @@ function route(world: World, address: string, node: string): Promise<void> {
   return world.lab("net", "ip", "route", "replace", address, "via", `10.77.0.1${node.at(-1)}`);
 }
 
-/** The program of clouds.md leaves its order in a file. */
+/** The program of clouds.md leaves its order in a file. /lab/provider can name a trouble, and when it ends. */
+const PROVIDER_PROGRAM = `#!/bin/sh
+node=$2
+[ -e /lab/provider ] && read -r trouble end </lab/provider
+left=$((\${end:-0} - $(date +%s)))
+[ $left -gt 0 ] && case $trouble in
+  slow) sleep $left ;;
+  fails) echo 503 Service Unavailable >&2; exit 1 ;;
+  lies) [ $node = node1 ] && node=node2 || node=node1 ;;
+esac
+echo $node >/lab/order.$2.$$ && mv /lab/order.$2.$$ /lab/route.$1
+`;
+
 async function addProvider(world: World): Promise<void> {
-  const program = `'#!/bin/sh' 'echo $2 >/lab/order.$2.$$ && mv /lab/order.$2.$$ /lab/route.$1'`;
+  await Bun.write(join(STATE, "fence/route-address"), PROVIDER_PROGRAM);
   for (const node of world.machines)
-    await world.must(node, `printf '%s\\n' ${program} >${PROVIDER}; chmod 755 ${PROVIDER}`);
+    await world.must(node, `install -m 755 /lab/route-address ${PROVIDER}`);
+}
+
+export const balancerPortOf = ({ host = 0 }: Service): number => 62000 + host;
+
+/** By clouds.md: it checks the port of each node, and sends the clients to the service's own. */
+async function addBalancer(world: World): Promise<void> {
+  const { balancer, members } = world.cluster;
+  const served = world.services.filter(({ port }) => port !== undefined);
+  const sections = served.flatMap((service) => [
+    `listen ${service.name}`,
+    `  bind ${world.addressOf(service)}:${service.port}`,
+    ...members.map(
+      (node) => `  server ${node} ${node}:${service.port} check port ${balancerPortOf(service)}`,
+    ),
+  ]);
+  const defaults = [
+    "defaults",
+    ...["connect 1s", "client 30s", "server 30s"].map((each) => `  timeout ${each}`),
+    "  option httpchk",
+    "  default-server inter 500ms rise 1 fall 2 on-marked-down shutdown-sessions",
+  ];
+  await Bun.write(join(STATE, "fence/balancer.cfg"), [...defaults, ...sections, ""].join("\n"));
+  const addresses = served.map((each) => `ip address add ${world.addressOf(each)}/24 dev eth0;`);
+  await world.must(
+    balancer!,
+    `${addresses.join(" ")} cp /lab/balancer.cfg /etc/haproxy/haproxy.cfg; systemctl start haproxy`,
+  );
 }
 
 async function routeAsTold(world: World): Promise<void> {

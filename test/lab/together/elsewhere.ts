@@ -16,7 +16,6 @@ export const ONLY_READING = ["node can-stop", "node recovered", "rolling status"
 export const NOT_FENCING: Record<string, string> = {
   name: "names the cluster",
   "password-file": "gives the password",
-  pause: "only lengthens the timers",
   "prove-watchdogs": "only shortens the wait for a watchdog; the step growth tries it",
   "no-fencing": "is for tests only, and says that services can then run twice",
 };

@@ -53,6 +53,7 @@ export class Play {
     await sleepS(fromS + 0.5 - nowS());
     watch.forget();
     world.orders = [];
+    world.isAlone = happenings.length <= 1;
     const troubles: string[] = [];
     const begunS = await this.#begin(happenings, troubles);
     const patienceS = Math.max(
@@ -72,7 +73,7 @@ export class Play {
         ? down()
         : await makeWhole(world, watch);
     const period = { fromS, toS: Math.floor(nowS()) };
-    const isAlone = happenings.length <= 1;
+    const { isAlone } = world;
     const isDueAtOnce = isAlone && !happenings[0]?.event.stopsServices;
     const services = world.services.map(async (service) => ({
       name: service.name,
@@ -136,8 +137,10 @@ export class Play {
     const isSettled = (): boolean =>
       down().length === 0 &&
       !this.#watch.latest(lastS)?.nodes.some(({ state, spared }) => state === "unclean" && !spared);
-    await within(Math.max(LASTS_S, lastS + patienceS - nowS()), isSettled);
-    return down().length === 0 ? [] : [await followAdvice(world, down)];
+    // An event that expects advice has waited for the cluster already.
+    const most = world.isAlone ? happenings[0]?.event.mostAdvised : undefined;
+    await within(Math.max(LASTS_S, most ? 0 : lastS + patienceS - nowS()), isSettled);
+    return down().length === 0 ? [] : [await followAdvice(world, down, most)];
   }
 
   /** The machines are repaired first, since a command needs a cluster. */

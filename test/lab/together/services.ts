@@ -1,6 +1,7 @@
 /** The table of services. All run on each cluster at once, and each has a busy client. */
 import { peek } from "../harness/machines.ts";
 import { shareDisk } from "../harness/shared-disk.ts";
+import { type Edit, LOCAL_FILE } from "./events/settings.ts";
 import type { Answer } from "./judge/story.ts";
 import type { World } from "./world.ts";
 
@@ -13,6 +14,8 @@ export interface Service {
   example: string;
   /** The last number of its floating address. */
   host?: number;
+  /** The port that its client uses. */
+  port?: number;
   /** It has no data, and may run twice. */
   isStateless?: true;
   /** The time between two answers of a healthy service. */
@@ -29,14 +32,16 @@ export interface Service {
   canWrite?: (node: string) => boolean;
   /** A second writer, as far as the answers show one. */
   secondWriter?: (answers: Answer[]) => string | undefined;
-  /** A file of its settings, with a line that works and one that does not. */
-  settings?: { file: string; good: string; typo: string };
+  /** For each kind of edit, a file of its settings and a line to add. */
+  settings?: Record<Edit, [file: string, line: string]>;
 }
 
 /** Debian's packages in the machines' root. */
 export const PACKAGES =
   "resource-agents fence-agents-common fence-agents-sbd adduser haproxy nginx php-fpm php-mysql mariadb-server postgresql python3 curl kmod e2fsprogs libfaketime";
 
+const HAPROXY = "/etc/haproxy/haproxy.cfg";
+const MARIADB = "/etc/mysql/mariadb.conf.d/90-cluster.cnf";
 const SITE_DISK = "/dev/site";
 const PSQL = "cd /; setpriv --reuid postgres /usr/lib/postgresql/17/bin/psql -XqAtc";
 
@@ -46,25 +51,31 @@ export const SERVICES: Service[] = [
     id: "haproxy",
     example: "haproxy check=http://localhost/",
     host: 100,
+    port: 80,
     isStateless: true,
     everyS: 0.2,
     signal: (name) => `systemctl kill --signal=${name} haproxy`,
-    settings: { file: "/etc/haproxy/haproxy.cfg", good: "  maxconn 900", typo: "  maxcon 900" },
+    settings: {
+      good: [HAPROXY, "  maxconn 900"],
+      typo: [HAPROXY, "  maxcon 900"],
+      local: [HAPROXY, `  acl blocked src -f ${LOCAL_FILE}`],
+    },
   },
   {
     name: "site",
     id: "mariadb",
     example: `service unit=mariadb,php8.4-fpm,nginx data=disk device=${SITE_DISK} directory=/var/lib/mysql,/srv/shop check=none,none,http://localhost:8080/add.php?n=0`,
     host: 101,
+    port: 8080,
     everyS: 0.2,
     prepare: fillSiteDisk,
     signal: (name) => `systemctl kill --signal=${name} mariadb`,
     stored: "curl -fsm 30 http://localhost:8080/all.php",
     canWrite: (node) => peek(node, "mounts")?.includes(`${SITE_DISK} `) === true,
     settings: {
-      file: "/etc/mysql/mariadb.conf.d/90-cluster.cnf",
-      good: "max_connections = 200",
-      typo: "max_conections = 200",
+      good: [MARIADB, "max_connections = 200"],
+      typo: [MARIADB, "max_conections = 200"],
+      local: ["/etc/nginx/sites-enabled/shop", `include ${LOCAL_FILE};`],
     },
   },
   {
@@ -72,6 +83,7 @@ export const SERVICES: Service[] = [
     id: "postgres",
     example: "postgresql",
     host: 102,
+    port: 5432,
     everyS: 0.2,
     prepare: (world, [first]) =>
       world.must(

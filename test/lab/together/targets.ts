@@ -16,11 +16,14 @@ const FIXED: Record<string, (cluster: Cluster) => string[]> = {
 const serviceOf = (suffix: string): Service | undefined =>
   SERVICES.find(({ name }) => name === (suffix === "primary" ? "database" : suffix));
 
+/** As in `all-but-primary`. */
+const ALL_BUT = /^all-but-(.*)/;
+
 export function hasTarget(cluster: Cluster, suffix: string): boolean {
+  if (ALL_BUT.test(suffix)) return true;
   const service = serviceOf(suffix === "standby" ? "primary" : suffix);
   if (service !== undefined) return service.isStateless === true || !cluster.isStateless;
   const nodes = FIXED[suffix]?.(cluster) ?? nodesOf(cluster).filter((node) => node === suffix);
-  if (suffix === "others") return cluster.members.length > 2;
   return suffix === "dc" || nodes.length > 0;
 }
 
@@ -28,6 +31,14 @@ export const placeOf = ({ id }: Service, { services }: Overview): string | undef
   services.find(({ name }) => name === id)?.servesOn[0];
 
 export function targetOf(world: World, suffix: string, status: Overview): Target {
+  const spared = ALL_BUT.exec(suffix)?.[1];
+  if (spared !== undefined) {
+    const { cluster } = world;
+    const survivor = targetOf(world, cluster.isStateless ? "web" : spared, status);
+    const all = [...nodesOf(cluster), cluster.arbitrator ?? []].flat();
+    const nodes = all.filter((node) => node !== survivor.node);
+    return { ...survivor, nodes, node: nodes[0]! };
+  }
   const isStandby = suffix === "standby";
   const service = serviceOf(isStandby ? "primary" : suffix) ?? world.services[0]!;
   const place = placeOf(service, status)!;
@@ -36,9 +47,6 @@ export function targetOf(world: World, suffix: string, status: Overview): Target
   const other = others.find((node) => node > place) ?? others[0]!;
   const named =
     suffix === "dc" ? status.dc! : isStandby ? other : serviceOf(suffix) ? place : suffix;
-  const primary = suffix === "others" && placeOf(serviceOf("primary")!, status);
-  const nodes = primary
-    ? world.cluster.members.filter((node) => node !== primary)
-    : (FIXED[suffix]?.(world.cluster) ?? [named]);
+  const nodes = FIXED[suffix]?.(world.cluster) ?? [named];
   return { nodes, node: nodes[0]!, service, other };
 }

@@ -1,10 +1,11 @@
 /** The machines of one cluster, and what events do to them. Nothing here blocks, so that the watchers keep their pace. */
 import { appendFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Overview } from "../../../internal/reports/status/mod.ts";
 import { ensure } from "../harness/checks.ts";
-import { LAB, peek } from "../harness/machines.ts";
+import { LAB, peek, STATE } from "../harness/machines.ts";
 import { disarm } from "../harness/watchdogs/hardware.ts";
-import { type Cluster, nodesOf } from "./clusters.ts";
+import { balancerPortOf, type Cluster, nodesOf } from "./clusters.ts";
 import type { Order } from "./judge/story.ts";
 import { SERVICES, type Service } from "./services.ts";
 
@@ -41,12 +42,19 @@ export class World {
   readonly variables = new Map<string, string>();
   /** The commands of the present sequence. */
   orders: Order[] = [];
+  /** No other event overlaps the present one. */
+  isAlone = true;
   readonly #log: string;
 
   constructor(cluster: Cluster, log: string) {
     this.cluster = cluster;
     this.services = SERVICES.filter((each) => each.isStateless || !cluster.isStateless);
-    this.machines = [nodesOf(cluster), cluster.arbitrator ?? [], cluster.spare ?? []].flat();
+    this.machines = [
+      nodesOf(cluster),
+      cluster.arbitrator ?? [],
+      cluster.spare ?? [],
+      cluster.balancer ?? [],
+    ].flat();
     this.#log = log;
   }
 
@@ -126,6 +134,14 @@ export class World {
     disarm(node);
   }
 
+  /** Deletes files of a machine that is off. */
+  async erase(node: string, patterns: string[]): Promise<void> {
+    const cwd = join(STATE, node, "root");
+    await Bun.spawn(["bash", "-c", `rm -rf ${patterns.map((each) => `./${each}`).join(" ")}`], {
+      cwd,
+    }).exited;
+  }
+
   async powerOn(node: string): Promise<void> {
     this.keptOff.delete(node);
     await within(60, () => this.isOn(node));
@@ -141,10 +157,15 @@ export class World {
       : `${this.cluster.addresses?.network ?? "10.77.0"}.${host}`;
   }
 
-  /** The machines that have the service's address, by their kernels. */
+  /** The machines that have the service's address, or its port for a balancer, by their kernels. */
   holders(service: Service): string[] {
     const entry = `-- ${this.addressOf(service)}\n`;
-    return this.machines.filter((node) => peek(node, "net/fib_trie")?.includes(entry));
+    const listener = new RegExp(`:${balancerPortOf(service).toString(16)} 0+:0000 0A`, "i");
+    return nodesOf(this.cluster).filter((node) =>
+      this.cluster.balancer === undefined
+        ? peek(node, "net/fib_trie")?.includes(entry)
+        : listener.test(`${peek(node, "net/tcp")}${peek(node, "net/tcp6")}`),
+    );
   }
 }
 

@@ -1,10 +1,9 @@
 /** What an administrator types: muster's commands that change the cluster, and the pcs commands that the manual advises. */
-import { WATCHDOG } from "../../harness/watchdogs/hardware.ts";
 import { withAddresses } from "../build.ts";
 import { isServed } from "../clients.ts";
 import type { Cluster } from "../clusters.ts";
 import { UNHARMED_S } from "../judge/expectations.ts";
-import { nowS, sleepS, type World, within } from "../world.ts";
+import { nowS, type World, within } from "../world.ts";
 import {
   type Event,
   FAILOVER_S,
@@ -206,31 +205,6 @@ export const COMMAND_EVENTS: Event[] = [
     end: fromElsewhere(({ node }) => `muster node address ${withAddresses(node)} --yes`),
   },
   {
-    name: "node-restore",
-    targets: MEMBERS,
-    types: ["node restore"],
-    fits: hasSpare,
-    harm: "breaks",
-    outageS: FAILOVER_S,
-    // The machine dies, and returns with nothing of the cluster's files.
-    async begin(world, { node }) {
-      await world.type(
-        node,
-        "systemctl -q disable corosync pacemaker; rm -rf /etc/corosync/{corosync.conf,authkey} /var/lib/pacemaker/cib/*",
-      );
-      await world.powerOff(node);
-    },
-    async end(world, { node }) {
-      await world.powerOn(node);
-      await sleepS(5);
-      // The restore wants a character device, and the simulated watchdog is a FIFO.
-      await world.type(node, `ln -sf /dev/null ${WATCHDOG}`);
-      await world.order(`muster node restore ${node}`, { node: world.desk(node) });
-      await world.type(node, `ln -sf /lab/${node}.watchdog ${WATCHDOG}`);
-      await world.order(`pcs cluster start ${node}`, { node: world.desk(node) });
-    },
-  },
-  {
     name: "stop-cluster",
     targets: MEMBERS,
     types: ["pcs cluster stop", "pcs cluster start"],
@@ -265,41 +239,6 @@ export const COMMAND_EVENTS: Event[] = [
     harm: "breaks",
     outageS: FAILOVER_S,
     begin: fromElsewhere(({ node }) => `pcs stonith fence ${node}`),
-  },
-  {
-    // bad-night.md. The database then waits for a second command, which the status has to give.
-    name: "node-lost",
-    targets: ["others"],
-    types: ["node lost"],
-    harm: "breaks",
-    outageS: Infinity,
-    async begin(world, { nodes }) {
-      await Promise.all(nodes.map((node) => world.powerOff(node)));
-      await sleepS(12);
-      await world.order(`muster node lost ${nodes.join(" ")} --yes`);
-    },
-    async end(world, { nodes }) {
-      for (const node of nodes) await world.powerOn(node).then(() => sleepS(10));
-    },
-  },
-  {
-    // The same with the steps of pcs, when the other members are really dead.
-    name: "go-on-alone",
-    targets: ["primary", "standby"],
-    types: ["pcs stonith confirm", "pcs quorum expected-votes"],
-    fits: ({ members, remotes }) => members.length > 2 && remotes === undefined,
-    stopsServices: true,
-    outageS: 2 * FAILOVER_S,
-    lastsS: 60,
-    async begin(world, { node }) {
-      const others = world.cluster.members.filter((each) => each !== node);
-      await Promise.all(others.map((each) => world.powerOff(each)));
-      await sleepS(25);
-      const confirm = others.map((each) => `pcs stonith confirm ${each} --yes`);
-      for (const line of [...confirm, "pcs quorum expected-votes 1", ...confirm])
-        await world.order(line, { node, mayFail: true });
-    },
-    end: (world) => Promise.all(world.cluster.members.map((node) => world.powerOn(node))),
   },
   {
     // By an administrator who takes a node's word that the others are gone.

@@ -34,6 +34,8 @@ export interface Event {
   predictedAs?: (target: Target) => [kind: SingleFailure["kind"], subject: string][];
   /** The longest outage of any service, where the check predicts none. */
   outageS: number;
+  /** How many commands of the status's advice the services may need, if fewer than usual. */
+  mostAdvised?: number;
   /** No service is expected before it has ended. */
   stopsServices?: true;
   /** It ends when the services are back, but not before this time is over. */

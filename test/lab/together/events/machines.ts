@@ -2,6 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { $ } from "bun";
+import { ensure } from "../../harness/checks.ts";
 import { varOf } from "../build.ts";
 import { nodesOf } from "../clusters.ts";
 import { UNHARMED_S } from "../judge/expectations.ts";
@@ -48,7 +49,21 @@ async function thaw(world: World, node: string): Promise<void> {
   await world.lab("heal", node);
 }
 
-const CLOSE_RING = `nft 'add table inet ring
+/** A pause that the cluster bears causes no operation anywhere. */
+const pauseFor = (seconds: number): Act =>
+  onEach(async (world, node) => {
+    const line = `cibadmin --query | grep -o 'call-id="[0-9]*"' | sort`;
+    const operations = async (): Promise<string> => (await world.run(world.desk(node), line)).out;
+    const before = await operations();
+    await freeze(world, node);
+    await sleepS(seconds);
+    await thaw(world, node);
+    await sleepS(10);
+    ensure(!world.isAlone || (await operations()) === before, "the pause has caused an operation");
+  });
+
+export const OPEN_RING = "nft delete table inet ring";
+export const CLOSE_RING = `nft 'add table inet ring
   add chain inet ring in { type filter hook input priority 0; }; add rule inet ring in udp dport 5405-5406 drop
   add chain inet ring out { type filter hook output priority 0; }; add rule inet ring out udp dport 5405-5406 drop'`;
 
@@ -122,7 +137,7 @@ export const MACHINE_EVENTS: Event[] = [
     // The node still answers the clients, so its addresses wait for the fencing.
     outageS: FAILOVER_S,
     begin: (world, { node }) => world.type(node, CLOSE_RING),
-    end: (world, { node }) => world.type(node, "nft delete table inet ring"),
+    end: (world, { node }) => world.type(node, OPEN_RING),
   },
   {
     // Both nodes still reach the clients and the arbitrator.
@@ -173,11 +188,14 @@ export const MACHINE_EVENTS: Event[] = [
     // A pair without fencing bears less.
     fits: ({ isStateless }) => !isStateless,
     outageS: 10,
-    begin: onEach((world, node) =>
-      freeze(world, node)
-        .then(() => sleepS(2))
-        .then(() => thaw(world, node)),
-    ),
+    begin: pauseFor(2),
+  },
+  {
+    name: "named-pause",
+    targets: MACHINES,
+    fits: ({ init }) => init.includes("--pause 30"),
+    outageS: 35,
+    begin: pauseFor(25),
   },
   { name: "reboot", targets: MACHINES, harm: "removes", outageS: MOVE_S, begin: goDown("reboot") },
   {

@@ -1,0 +1,72 @@
+/** Somebody edits a service's settings on the node that serves. */
+import type { World } from "../world.ts";
+import { type Event, FAILOVER_S, MOVE_S, type Target } from "./event.ts";
+
+/** `local` works only on the node where it is made. */
+export type Edit = "good" | "typo" | "local";
+/** What the `local` edits refer to. It lies outside the services' settings, so no sync brings it along. */
+export const LOCAL_FILE = "/opt/only-here";
+
+const EDITS: Edit[] = ["good", "typo", "local"];
+const WITH_SETTINGS = ["site", "web"];
+
+function edit(world: World, { node, service }: Target, kind: Edit): Promise<unknown> {
+  const [file, line] = service.settings![kind];
+  return world.type(node, `echo '# local' >${LOCAL_FILE}; echo '${line}' >>${file}`);
+}
+
+/** On each node by hand, so that the next sequence does not depend on a sync. */
+async function takeBack(world: World, { service }: Target): Promise<void> {
+  const lines = Object.values(service.settings!).map(
+    ([file, line]) => `sed -i '\\|^${line}$|d' ${file}`,
+  );
+  for (const node of world.nodesOf(service))
+    await world.run(node, `${lines.join("; ")}; rm -f ${LOCAL_FILE}`);
+}
+
+const sync = (world: World, { node, service }: Target, kind: Edit): Promise<unknown> =>
+  world.order(`muster sync ${service.id} --yes`, { node, mayFail: kind !== "good" });
+
+/** The power loss shows whether the other nodes can still run the service. The rows without a sync are the controls. */
+const beforePowerLoss = (kind: Edit, isSynced: boolean): Event => ({
+  name: `${isSynced ? "sync" : "edit"}-${kind}-and-power-loss`,
+  targets: WITH_SETTINGS,
+  types: isSynced ? ["sync"] : [],
+  fits: ({ name }) => isSynced || name === "three",
+  harm: "breaks",
+  outageS: FAILOVER_S,
+  lastsS: 0,
+  async begin(world, target) {
+    await edit(world, target, kind);
+    if (isSynced) await sync(world, target, kind);
+    await world.powerOff(target.node);
+    await Bun.sleep(10_000);
+  },
+  async end(world, target) {
+    await world.powerOn(target.node);
+    await takeBack(world, target);
+  },
+});
+
+export const SETTINGS_EVENTS: Event[] = [
+  {
+    name: "broken-setting",
+    targets: WITH_SETTINGS,
+    outageS: FAILOVER_S,
+    async begin(world, target) {
+      await edit(world, target, "typo");
+      await world.type(target.node, target.service.signal!("KILL"));
+    },
+    end: takeBack,
+  },
+  {
+    name: "sync",
+    targets: WITH_SETTINGS,
+    types: ["sync"],
+    outageS: MOVE_S,
+    lastsS: 0,
+    begin: (world, target) => edit(world, target, "good").then(() => sync(world, target, "good")),
+    end: takeBack,
+  },
+  ...EDITS.flatMap((kind) => [beforePowerLoss(kind, true), beforePowerLoss(kind, false)]),
+];
