@@ -57,6 +57,7 @@ cat >"$W/ACCEPTED" <<'END'
 0.4.0>0.5.0	^pcs .*resource explain (app|spare|db --node node2)$	advice designs no constraint, and names the plain steps beside another obstacle
 0.4.0>0.5.0	^crm_resource --list-agents ocf:muster$	the list has one more agent, postgresql
 0.5.0>0.6.0	^echo scope: \| muster diff -$	an empty scope was taken for the whole cluster, which --prune would empty
+0.7.0>0.8.0	^crm_resource --list-agents ocf:muster$	the list has two more agents, balancer-port and provider-address
 END
 
 # ask AGE KIND: runs each line of standard input, and keeps its answer. KIND begins the answers' names.

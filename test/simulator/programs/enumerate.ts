@@ -1,8 +1,8 @@
 /**
  * Sequences of events on clusters that run the shipped examples, with the shipped PostgreSQL agent and a writing client.
  *
- *   enumerate.ts [--cluster NAME,…] [--only pairs|cut] [--quick] [--part I/N] [--first]
- *     all sequences; with --quick the part that CI runs, with --part each Nth from the Ith on
+ *   enumerate.ts [--cluster NAME,…] [--only pairs|cut] [--with EVENT,…] [--quick] [--part I/N] [--first]
+ *     all sequences, or those with one of these events; with --quick the part that CI runs, with --part each Nth from the Ith on
  *   enumerate.ts --hours H [--from SEED] [--cluster NAME,…]
  *     longer sequences, from fresh seeds
  *   enumerate.ts CLUSTER SEED EVENT[:NODE]@SECOND[-SECOND]…
@@ -35,6 +35,7 @@ const { values, positionals } = parseArgs({
   options: {
     cluster: { type: "string" },
     only: { type: "string" },
+    with: { type: "string" },
     part: { type: "string", default: "1/1" },
     hours: { type: "string" },
     from: { type: "string" },
@@ -47,13 +48,17 @@ const clusters = (values.cluster ?? (isRandom ? DRAWN : "pair,three")).split(","
 const tally = new Tally();
 const hours = new Map<string, number>();
 
+const isWanted = (events: Sequence["events"]): boolean =>
+  values.with?.split(",").some((name) => events.some(({ what }) => what.split(":")[0] === name)) ??
+  true;
+
 function* enumerated(): Generator<Sequence> {
   const [part = 1, parts = 1] = values.part.split("/").map(Number);
   let count = 0;
   for (const [kind, generate] of Object.entries({ cut: aroundACut, pairs }))
     for (const cluster of (values.only ?? kind) === kind ? clusters : [])
       for (const events of generate(cluster, values.quick))
-        if (count++ % parts === part - 1) yield { cluster, seed: 1, events };
+        if (isWanted(events) && count++ % parts === part - 1) yield { cluster, seed: 1, events };
 }
 
 function* sampled(): Generator<Sequence> {
