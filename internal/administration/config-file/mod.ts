@@ -20,11 +20,9 @@ export { type Failure, OUTDATED } from "./plan/write.ts";
 export { EXAMPLES, exampleFor, siteOf, wordsOf } from "./service/catalog.ts";
 export {
   haproxyExample,
-  NFS_SAMPLES,
   nfsExample,
   serviceExample,
 } from "./service/examples.ts";
-export { DATA_WORDS } from "./service/storage.ts";
 export { listOf, readWishes } from "./service/wishes.ts";
 export { WORDS } from "./service/words.ts";
 export { shortExample } from "./short/example.ts";

@@ -138,7 +138,7 @@ export const COMMAND_EVENTS: Event[] = [
     fits: ({ isStateless }) => !isStateless,
     harm: "breaks",
     outageS: FAILOVER_S,
-    begin: fromElsewhere(({ node }) => `muster drill --fence ${node} --wait 100 --yes`, allServe),
+    begin: fromElsewhere(({ node }) => `muster drill --fence ${node} --wait 80 --yes`, allServe),
   },
   {
     name: "rolling-restart",
