@@ -81,6 +81,10 @@ export class Play {
       outages: outagesOf(answersOf(service), service.everyS, period),
       allowedS: isAlone ? (allowed(service)[0] ?? UNHARMED_S) : REPAIRED_S,
       dueS: isDueAtOnce ? fromS : repairedS,
+      uncountedS: Math.max(
+        0,
+        ...happenings.map(({ event }) => event.uncountedS?.[service.name] ?? 0),
+      ),
       secondWriter: service.secondWriter?.(answersOf(service).filter(({ atS }) => atS > fromS)),
       lostWrites: await this.#lostWrites(service),
     }));

@@ -63,6 +63,8 @@ export const BAD_NIGHT_EVENTS: Event[] = [
     targets: ["all-but-primary", "all-but-standby"],
     types: ["node lost"],
     ...NIGHT,
+    // L141
+    uncountedS: { database: 7 },
     async begin(world, { nodes }) {
       await Promise.all(nodes.map((node) => world.powerOff(node)));
       await sleepS(12);

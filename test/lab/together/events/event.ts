@@ -36,6 +36,8 @@ export interface Event {
   outageS: number;
   /** How many commands of the status's advice the services may need, if fewer than usual. */
   mostAdvised?: number;
+  /** By service: the seconds of its outage that a numbered known limit keeps out of muster's record. */
+  uncountedS?: Record<string, number>;
   /** No service is expected before it has ended. */
   stopsServices?: true;
   /** It ends when the services are back, but not before this time is over. */

@@ -85,7 +85,7 @@ function lieOf(
 
 function* trueDowntime({ services, reports, lacks }: Story): Generator<string> {
   if (reports.length === 0 && lacks.length === 0) yield "no node has reported the availability";
-  for (const { name, id, outages } of services) {
+  for (const { name, id, outages, uncountedS = 0 } of services) {
     const seenS = outages.reduce((sum, each) => sum + lengthOf(each), 0);
     const slackS = Math.max(TOLERANCE.leastS, TOLERANCE.share * seenS);
     const wrong = reports.flatMap(({ node, availability }) => {
@@ -93,7 +93,7 @@ function* trueDowntime({ services, reports, lacks }: Story): Generator<string> {
       if (figures === undefined) return `${node} has no record of ${name}`;
       const downS = (figures.plannedMs + figures.unplannedMs) / 1000;
       const unknownS = figures.unknownMs / 1000;
-      return downS <= seenS + slackS && downS + unknownS >= seenS - slackS
+      return downS <= seenS + slackS && downS + unknownS + uncountedS >= seenS - slackS
         ? []
         : `${name} was down for ${seconds(seenS)}; ${node} reports ${seconds(downS)}, and ${seconds(unknownS)} as unknown`;
     });

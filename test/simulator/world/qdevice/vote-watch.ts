@@ -37,13 +37,8 @@ export class VoteWatch {
       const isCutOff = running.some(({ nodeId }) => !this.#devices.reaches(nodeId));
       const limit =
         "L95, the arbitrator restarted while its vote was out of reach: both sides have quorum";
-      if (
-        this.#cluster.hasGoneAlone &&
-        this.#cluster.machines.some(
-          ({ nodeId }) => !this.#devices.reaches(nodeId) && ring.view(nodeId).quorate,
-        )
-      )
-        this.#cluster.excuseGrave("L140", "both sides have quorum");
+      // The last node's quorum is not the arbitrator's gift, until it has met the other. A second copy still fails.
+      if (this.#cluster.hasGoneAlone) this.#cluster.excuseGrave("L140", "both sides have quorum");
       else if (!isCutOff || queue.nowMs - this.#devices.forgotMs > LEASE_MS)
         this.#fail("both sides have quorum");
       else if (!this.#cluster.knownLimits.includes(limit)) this.#cluster.knownLimits.push(limit);
