@@ -185,6 +185,7 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "held-down.by-fault": "{what}，导致 {held} 无法运行",
   "held-down.disabled": "{id} 已被禁用",
   "held-down.enable": "请同时禁用这些资源，或启用它们所需的资源。",
+  "held-down.here": "{what}。因此本节点无法运行 {held}，也无法得知其他节点是否在运行",
   "held-down.in-maintenance": "{what}，且 {held} 未在提供服务",
   "hidden.next": "请申请可读取节点和状态的角色。",
   "hidden.text": "ACL 不允许您查看集群状态",

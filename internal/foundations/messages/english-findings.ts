@@ -237,6 +237,7 @@ export const ENGLISH_FINDINGS = {
   "held-down.by-fault": "{what}, which keeps {held} down",
   "held-down.disabled": "{id} is disabled",
   "held-down.enable": "Disable these resources too, or enable what they need.",
+  "held-down.here": "{what}. So this node cannot run {held}, nor tell whether another node does",
   "held-down.in-maintenance": "{what}, with {held} out of service",
   "hidden.next": "Ask for a role that may read the nodes and the status.",
   "hidden.text": "The ACLs hide the cluster's state from you",

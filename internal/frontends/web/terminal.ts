@@ -139,14 +139,14 @@ function serviceCount({ services, quorate }: Overview): string {
   return `${serving.length} of ${wanted.length} services serve`;
 }
 
-function serviceTable({ services }: Overview): Cell[][] {
+function serviceTable({ services, quorate }: Overview): Cell[][] {
   const rows = services.map((service): Cell[] => {
     const { name, state, servesOn, addresses, managed } = service;
     const on: Cell =
       state === "running"
         ? { text: servesOn.join(", "), tone: "ok" }
         : state === "down"
-          ? { text: "DOWN", tone: "critical" }
+          ? { text: quorate ? "DOWN" : "NOT HERE", tone: "critical" }
           : { text: state, tone: "notice" };
     const isSpread = new Set(addresses.map(({ nodes }) => `${nodes}`)).size > 1;
     const shown = addresses.map(({ id, ip, nodes }) =>

@@ -72,7 +72,8 @@ function together(first: Finding, others: Finding[]): Finding {
         })
       : messagesOf(first).text;
   if (held.length === 0) return reworded(first, others, what);
-  const code = first.severity === "critical" ? "held-down.by-fault" : "held-down.in-maintenance";
+  const ofFault = first.kind === "no-quorum" ? "held-down.here" : "held-down.by-fault";
+  const code = first.severity === "critical" ? ofFault : "held-down.in-maintenance";
   return { ...reworded(first, others, say(code, { what, held: namesOf(held) })), trait: "outage" };
 }
 

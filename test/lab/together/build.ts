@@ -72,6 +72,11 @@ async function addService(world: World, service: Service): Promise<void> {
     writeFileSync(file, service.restrict(readFileSync(file, "utf8"), nodes, others));
   }
   await world.must("node1", applying(`/lab/${name}`));
+  // By own-application.md. Up to 0.7.0, the first sync needs --force.
+  const sync = `muster sync ${service.id} --yes`;
+  const [first] =
+    (await world.status())?.services.find((each) => each.name === service.id)?.servesOn ?? [];
+  if (service.settings) await world.must(first!, `${sync} || ${sync} --force`);
 }
 
 function wordsOf(world: World, service: Service): string {

@@ -18,6 +18,9 @@ export function goOnAlone(
     return cluster.note(last.name, "admin", "node lost: refused");
   cluster.note(last.name, "admin", "node lost");
   cluster.hasGoneAlone = true;
+  // The administrator's word counts as a fencing only where it is true.
+  for (const { name } of others.filter(({ powered }) => !powered))
+    for (const tell of cluster.onConfirmed) tell(name, "off");
   ring.goOnAlone(last.nodeId);
   // Either side then takes the other for off. That lasts until they have met, or the last node has lost its lowered votes.
   const look = (): void => {

@@ -75,8 +75,8 @@ function lieOf(
       each.status.services.some((other) => other.name === id && other.state === said.state),
   );
   // The states of a node that says that it cannot see the others are only about itself.
-  const isBlind = status.findings.some(
-    ({ messages }) => messages?.text.code === "no-quorum.unseen",
+  const isBlind = status.findings.some(({ messages }) =>
+    ["no-quorum.unseen", "held-down.here"].includes(messages?.text.code ?? ""),
   );
   if (isServed && said.state !== "running" && isRepeated && !isBlind)
     return `${node}${status.quorate ? "" : ", without quorum,"} said that ${name} is ${said.state}, while its client was served`;

@@ -74,7 +74,7 @@ test("a partition without quorum is one finding, with a subject also for a file"
     lines(cibOf({ resources: SHOP, event })).filter((line) => line.startsWith("critical")),
   ).toEqual([
     expect.stringMatching(
-      /^critical no-quorum: The cluster has no quorum, which keeps a\b.* down$/,
+      /^critical no-quorum: The cluster has no quorum\. So this node cannot run a\b.* does$/,
     ),
   ]);
 });

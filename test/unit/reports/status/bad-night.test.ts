@@ -1,6 +1,9 @@
 /** The first screen names the cause, when a node is not in the cluster. */
 import { expect, test } from "bun:test";
-import { type Facts, judge, noFacts } from "../../../../internal/reports/status/mod.ts";
+import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
+import type { ClusterCopy } from "../../../../internal/reports/forecast/mod.ts";
+import { type Facts, factsOf, judge, noFacts } from "../../../../internal/reports/status/mod.ts";
+import { paperCluster, service, TIME } from "../../../harness/paper-cluster.ts";
 
 const stopped = (machine: Facts["machine"]) =>
   judge({ ...noFacts("stopped", "node1"), machine }).findings;
@@ -26,4 +29,15 @@ test("a changed address comes first, with the command that follows it", () => {
     kind: "address-changed",
     next: expect.stringContaining("muster node address node1=192.0.2.9"),
   });
+});
+
+test("a node without quorum does not say that a service is down, since others may run it", () => {
+  const event = (copy: ClusterCopy): void => {
+    copy.cib.set("have-quorum", "0");
+    copy.settle();
+  };
+  const cib = paperCluster({ resources: service("shop"), event });
+  expect(judge(factsOf(unpackStatus(cib, TIME), "node1")).findings[0]!.text).toBe(
+    "node1 has no quorum. So this node cannot run shop, nor tell whether another node does",
+  );
 });
