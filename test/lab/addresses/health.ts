@@ -130,13 +130,13 @@ function ofNetwork(name: string, address: string, setUp: () => void): Check {
   };
 }
 
-/** In percent of a core, for the engine of node1. */
-async function idleCost(): Promise<number> {
+/** In percent of a core, for these daemons of a node. */
+async function idleCost(node = "node1", units = "pacemaker"): Promise<number> {
   const nanoseconds = (): number =>
     Number(
       must(
-        "node1",
-        "cat /proc/$(systemctl show -P MainPID pacemaker)/task/*/schedstat | awk '{ sum += $1 } END { printf \"%.0f\", sum }'",
+        node,
+        `for unit in ${units}; do cat /proc/$(systemctl show -P MainPID $unit)/task/*/schedstat; done | awk '{ sum += $1 } END { printf "%.0f", sum }'`,
       ),
     );
   await Bun.sleep(30_000);
@@ -269,6 +269,25 @@ await runChecks({ nodes: 3, bare: true, root: rootWithKeepalived, prepare }, [
       await Bun.sleep(20_000);
       ensure(holder(address) === "node1", "the address has moved, although no node passes");
       ensureFinding("health-check-fails:leader", 2);
+    },
+  },
+  {
+    name: "address-cost",
+    spoils: true,
+    async run() {
+      const forEach = (line: string): string =>
+        must("node1", `for n in $(seq 120 139); do ${line}; done; crm_resource --wait`);
+      forEach(`pcs resource create far$n IPaddr2 ip=${NET}.0.$n meta reach-port=none --group far`);
+      const idle = NODES.find((node) => node !== holder(`${NET}.0.120`));
+      const costs = [];
+      for (const port of ["none", "9000", "none", "9000"]) {
+        forEach(`crm_resource --resource far$n --meta --set-parameter reach-port -v ${port}`);
+        costs.push(await idleCost(idle, "pacemaker corosync pcsd"));
+      }
+      const reached = must("node1", "cibadmin -Q | grep -c 'far1[23].*answer=accepted'");
+      ensure(Number(reached) === 40, `${reached} of the 40 attempts get through`);
+      const ratio = (costs[1]! + costs[3]!) / (costs[0]! + costs[2]!);
+      return `without and with twenty addresses to try, twice: ${costs.map((each) => each.toFixed(2)).join(", ")} % of a core; ratio ${ratio.toFixed(2)}`;
     },
   },
   {
