@@ -76,7 +76,12 @@ async function addService(world: World, service: Service): Promise<void> {
   const sync = `muster sync ${service.id} --yes`;
   const [first] =
     (await world.status())?.services.find((each) => each.name === service.id)?.servesOn ?? [];
-  if (service.settings) await world.must(first!, `${sync} || ${sync} --force`);
+  if (!service.settings) return;
+  const all = world.nodesOf(service);
+  // A remote node has no tokens for the others until it asks for them.
+  for (const node of all.filter((each) => world.cluster.remotes?.includes(each)))
+    await world.must(node, `pcs host auth ${all.join(" ")} -u hacluster -p lab`);
+  await world.must(first!, `${sync} || ${sync} --force`);
 }
 
 function wordsOf(world: World, service: Service): string {

@@ -114,6 +114,9 @@ echo $node >/lab/order.$2.$$ && mv /lab/order.$2.$$ /lab/route.$1
 `;
 
 async function addProvider(world: World): Promise<void> {
+  // Its router also carries the nodes' own packets, and tells them no shorter way.
+  const settings = ["ip_forward=1", "conf.all.send_redirects=0", "conf.br0.send_redirects=0"];
+  await world.lab("net", "sysctl", ...settings.map((each) => `net.ipv4.${each}`));
   await Bun.write(join(STATE, "fence/route-address"), PROVIDER_PROGRAM);
   for (const node of world.machines)
     await world.must(node, `install -m 755 /lab/route-address ${PROVIDER}`);
