@@ -95,7 +95,9 @@ async function signsOfLife({ facts }: Snapshot, names: string[]): Promise<string
     const asked = host && (await peers.call(host, "remote/check_stopped", {}, QUESTION_MS));
     if (asked?.ok && /"stopped": ?true/.test(asked.body)) return [];
     const links = conf?.nodes.find((node) => node.name === name)?.addresses.values() ?? [];
+    // The name often leads to another network than the ring's, which both of the others may be in.
     const found = await answering([
+      name,
       ...links,
       ...(host?.destinations.map(({ addr }) => addr) ?? []),
     ]);

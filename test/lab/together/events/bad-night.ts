@@ -1,6 +1,5 @@
 /** The nights of bad-night.md: most machines are gone, and the administrator types what the status prints. */
 import { ensure } from "../../harness/checks.ts";
-import { WATCHDOG } from "../../harness/watchdogs/hardware.ts";
 import { agreed } from "../advice.ts";
 import { isServed } from "../clients.ts";
 import { nodesOf } from "../clusters.ts";
@@ -34,18 +33,15 @@ async function reinstall(world: World, node: string): Promise<void> {
   await world.erase(node, [
     "etc/corosync/{corosync.conf,authkey}",
     "etc/{pacemaker/authkey,default/sbd}",
-    "var/lib/{pacemaker/cib,corosync}/*",
+    "var/lib/{pacemaker/cib,corosync,pcsd}/*",
   ]);
 }
 
 async function restore(world: World, node: string, desk: string): Promise<void> {
   await world.powerOn(node);
   await within(30, async () => (await world.run(node, "</dev/tcp/127.0.0.1/2224")).code === 0);
-  // The restore wants a character device, and the simulated watchdog is a FIFO.
-  await world.type(node, `ln -sf /dev/null ${WATCHDOG}`);
-  await world.order(`muster node restore ${node}`, { node: desk });
-  await world.type(node, `ln -sf /lab/${node}.watchdog ${WATCHDOG}`);
-  await world.order(`pcs cluster start ${node}; pcs cluster enable ${node}`, { node: desk });
+  await world.order(`pcs host auth ${desk} ${node} -u hacluster -p lab`, { node: desk });
+  await world.order(`muster node restore ${node} --start`, { node: desk });
 }
 
 export const BAD_NIGHT_EVENTS: Event[] = [
@@ -102,7 +98,7 @@ export const BAD_NIGHT_EVENTS: Event[] = [
       await world.powerOn(node);
       await within(30, async () => (await world.run(node, "</dev/tcp/127.0.0.1/2224")).code === 0);
       await world.order("pcs config restore --local /lab/backup.tar.bz2", { node });
-      await world.order("pcs cluster start; pcs cluster enable", { node });
+      await world.order("pcs cluster start", { node });
       await goOnAsAdvised(world, node);
     },
     async end(world, { nodes }) {
