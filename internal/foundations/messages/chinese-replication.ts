@@ -16,6 +16,8 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
   "commits-wait.next":
     "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。如果设置了 synchronous=when-possible，所有失联节点都被隔离后，写入也会继续。",
+  "commits-wait.alone":
+    "没有其他节点了。以下命令让它单独提交，新的写入将只存在于本机。其他节点恢复后，请重新设置 synchronous=true。",
   "commits-wait.unmanaged":
     "数据库处于维护或非托管状态时，集群既不会启动备库，也不会让主库单独继续。请结束该状态，例如用 'muster unmaintenance'。",
   "commits-wait.after-failure":

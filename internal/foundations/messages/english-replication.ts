@@ -18,6 +18,8 @@ export const ENGLISH_REPLICATION = {
   "commits-wait.text": "{subject} takes no writes, because no standby is connected",
   "commits-wait.next":
     "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port. With synchronous=when-possible, they also go on once every lost node has been fenced.",
+  "commits-wait.alone":
+    "No other node is left. This lets it commit alone, so that only this machine has the new writes. Set synchronous=true again when the others are back.",
   "commits-wait.unmanaged":
     "While the database is in maintenance or unmanaged, the cluster neither starts a standby nor lets the primary go on alone. End that, as with 'muster unmaintenance'.",
   "commits-wait.after-failure":

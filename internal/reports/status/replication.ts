@@ -94,16 +94,18 @@ function isAlone({ id, instances }: ResourceState, nodes: Facts["nodes"]): boole
   );
 }
 
-export function commitsWaiting({ resources }: Facts): Finding[] {
+const withoutStandby = (id: string): string =>
+  shell`pcs resource update ${id} synchronous=when-possible`;
+
+export function commitsWaiting({ resources, ring }: Facts): Finding[] {
   return resources
     .filter(({ commitsWait }) => commitsWait)
     .map(({ id, managed }) => {
       const found = finding("commits-wait", id);
-      if (managed) return found;
-      return {
-        ...found,
-        ...sentencesOf({ ...messagesOf(found), next: say("commits-wait.unmanaged") }, ""),
-      };
+      if (managed && !ring?.isAlone) return found;
+      const next = say(managed ? "commits-wait.alone" : "commits-wait.unmanaged");
+      const words = sentencesOf({ ...messagesOf(found), next }, "");
+      return { ...found, ...words, ...(managed && { fix: withoutStandby(id) }) };
     });
 }
 
@@ -191,7 +193,7 @@ function toPromote(subject: string, { node, hindrance }: Replica, facts: Facts):
         lastResort: promote,
       },
     ];
-  const lastResort = `${shell`pcs resource update ${subject} synchronous=when-possible`} && ${promote}`;
+  const lastResort = `${withoutStandby(subject)} && ${promote}`;
   return [
     {
       ...found,

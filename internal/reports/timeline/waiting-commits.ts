@@ -5,6 +5,8 @@ import { is, type LineOf } from "./line.ts";
 
 /** The primary's agent speaks within this time after a standby has gone, or its node has been fenced. */
 const NOTICE_MS = 70_000;
+/** A new primary that has no standby says so within this time. */
+const FIRST_REPORT_MS = 15_000;
 
 export function waitingCommits(facts: Facts): Gap[] {
   const changes = facts.lines.filter((line) => is(line, "commits-changed"));
@@ -44,7 +46,8 @@ function gapAt(
       (isFresh(each) || fenced.includes(each.node)),
   );
   const gap = { resource, promoted: true, node, upMs, after: node };
-  const fromMs = loss ? Math.max(loss.silentMs, upMs) : line.atMs;
+  const hadNoStandby = upMs === promotion?.atMs && line.atMs - upMs < FIRST_REPORT_MS;
+  const fromMs = loss ? Math.max(loss.silentMs, upMs) : hadNoStandby ? upMs : line.atMs;
   if (state === "alone")
     return loss ? { ...gap, fromMs, toMs: line.atMs, ending: { how: "loss", loss } } : null;
   const operation = own.findLast(

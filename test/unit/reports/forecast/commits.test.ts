@@ -13,6 +13,7 @@ import {
   setPair,
 } from "../../../../internal/reports/forecast/mod.ts";
 import { factsOf, judge } from "../../../../internal/reports/status/mod.ts";
+import { commitsWaiting } from "../../../../internal/reports/status/replication.ts";
 import {
   meta,
   pairs,
@@ -151,4 +152,14 @@ test("the commits wait for as long as the fencing takes, and for good if it fail
   });
   unfenced.loseNode("node2");
   expect(waits(unfenced)).toMatchObject([{ resource: "db", to: null }]);
+});
+
+test("a last node is told how its database can commit alone", () => {
+  const facts = factsOf(unpackStatus(database("true", "commits-wait").cib, TIME), "node1");
+  const fixOf = (isAlone: boolean) =>
+    commitsWaiting({ ...facts, ring: { isAlone } as never }).map(({ fix }) => fix);
+  expect([fixOf(true), fixOf(false)]).toEqual([
+    ["pcs resource update db synchronous=when-possible"],
+    [""],
+  ]);
 });

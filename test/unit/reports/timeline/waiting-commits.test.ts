@@ -78,6 +78,7 @@ test.each<[string, Story, string[]]>([
     [],
   ],
   ["waits for a standby's return", [commits(100, "waiting"), commits(200, "served")], ["100-200"]],
+  ["has had no standby since its promotion", [commits(9, "waiting")], ["2-"]],
   ["still waits", [commits(100, "waiting")], ["100-"]],
 ])("the primary %s", (_, story, expected) => {
   const s = (ms: number | null): string => (ms === null ? "" : `${(ms - BEGIN_MS) / 1000}`);
