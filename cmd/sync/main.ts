@@ -131,7 +131,7 @@ async function sync(given: Given<typeof SYNC_OPTIONS>): Promise<number> {
     for (const { fact } of doubts) errOut(`Warning: ${printable(fact)}\n`);
     const refusal = asks ? confirm(`${verb}${then}? [y/N] `) : null;
     if (refusal !== null) throw new NotStarted(`not started: ${refusal}`);
-    noteMissed(service.name, missed);
+    if (!given.back || wish.targets.length > 0) noteMissed(service.name, missed);
     await begin(transfer, nodes.ask);
     return asks;
   };

@@ -105,7 +105,7 @@ export async function prepareBack(
     doubts: force ? [] : doubts,
     refusals: [],
     newer: [...byNode].flatMap(([node, { notKept }]) =>
-      notKept.map((path) => `${node} no longer has the former ${path}, so that stays as it is.`),
+      notKept.map((path) => `${node} has no copy of the former ${path}, so that stays as it is.`),
     ),
   };
 }

@@ -52,13 +52,14 @@ function receivedFiles({ replaced }: Taken): Step[] {
   });
 }
 
-/** They return to the base from before. A first sync has none, and the sender's files stay. */
+/** They return to the base from before. A first sync has none, so the sender's former files were not kept. */
 function sentFiles(own: Collected, history: History, { before, sent }: Taken): Step[] {
   const [files, base] = [listOf(own), history.now?.base ?? {}];
   return sent.flatMap((path): Step[] => {
     const [former, entry] = [before?.files[path], own.places.locate(path)];
+    if (before === null) return [{ place: entry ?? path, version: undefined, isEdited: false }];
     // A file that the settings have only begun to name can be older than the sync.
-    if (entry === null || (former === undefined && !covers(before?.scope ?? {}, path))) return [];
+    if (entry === null || (former === undefined && !covers(before.scope, path))) return [];
     const isEdited = stateOf(files[path]) !== (base[path]?.state ?? null);
     if (former === undefined) return [{ place: entry, version: null, isEdited }];
     const { link, isOnlyLink, exact } = former;
