@@ -220,7 +220,7 @@ function takeBackChange(
       throw new NotStarted(
         `not started: this would leave ${loss}. After such a node fails, its services stay down or can run twice. If you mean that, add --drop-fencing`,
       );
-    const refusal = given.yes ? null : confirm("\nTake it back? [y/N] ");
+    const refusal = given.yes ? null : confirm("\nGo on? [y/N] ");
     if (refusal !== null) throw new NotStarted(`not started: ${refusal}`);
     return !given.yes;
   };

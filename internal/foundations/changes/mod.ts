@@ -1,5 +1,6 @@
 export { changeSummary } from "./summary.ts";
 export {
+  haveSameSettings,
   isPassing,
   lossOf,
   type SavedVersion,

@@ -46,6 +46,11 @@ const HOLDERS = [
   "node",
 ];
 
+/** Whether they differ only in what programs have written. */
+export function haveSameSettings(one: Element, other: Element): boolean {
+  return isSame(settingsOnly(one), settingsOnly(other));
+}
+
 /** The administrators' changes between these versions, which are given and returned oldest first. */
 export function undoableChanges(versions: readonly SavedVersion[]): Undoable[] {
   const settings = versions.map(({ cib }) => settingsOnly(cib));

@@ -56,12 +56,6 @@ function surround(world: World, started: DisposableStack): void {
   );
 }
 
-/** With exit code 3, the configuration has changed since the plan, and the command asks to be repeated. */
-function applying(file: string): string {
-  const line = `muster apply ${file} --yes --wait`;
-  return `${line} || { test $? = 3 && ${line}; }`;
-}
-
 /** Its file stays in /lab, where every node finds it. */
 async function addService(world: World, service: Service): Promise<void> {
   const [name, nodes] = [`${service.name}.yaml`, world.cluster.nodesOf?.[service.name]];
@@ -71,7 +65,7 @@ async function addService(world: World, service: Service): Promise<void> {
     const others = nodesOf(world.cluster).filter((node) => !nodes.includes(node));
     writeFileSync(file, service.restrict(readFileSync(file, "utf8"), nodes, others));
   }
-  await world.must("node1", applying(`/lab/${name}`));
+  await world.must("node1", `muster apply /lab/${name} --yes --wait`);
   // By own-application.md. Up to 0.7.0, the first sync needs --force.
   const sync = `muster sync ${service.id} --yes`;
   const [first] =

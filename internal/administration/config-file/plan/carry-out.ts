@@ -1,6 +1,7 @@
 /** Makes the planned change, or leaves the configuration as it was. */
 
 import { err, isTrue, type Result } from "../../../foundations/base/mod.ts";
+import { haveSameSettings } from "../../../foundations/changes/mod.ts";
 import {
   applyStop,
   applyStopsIn,
@@ -16,6 +17,8 @@ import { liftedBans } from "./bans.ts";
 import type { Drafted } from "./draft.ts";
 import { type Waiting, waitForIdle } from "./wait.ts";
 import { type Failure, OUTDATED, versionOf, write, writeDraft } from "./write.ts";
+
+const MOST_REPEATS = 3;
 
 export interface Prepared {
   /** The CIB that the plan was made for. */
@@ -48,7 +51,7 @@ export async function carryOut(
 ): Promise<Result<null, Failure>> {
   const { stored, draft } = prepared;
   const leaving = mustStopFirst(env, draft);
-  if (leaving.length === 0) return writeDraft(env, stored, draft);
+  if (leaving.length === 0) return writeAtOnce(env, prepared);
   if (!isTrue(stored.get("have-quorum")) && draft.renamed.some(({ id }) => leaving.includes(id)))
     return failed(
       "A resource cannot be renamed without quorum: the missing nodes may run it under its old name.",
@@ -72,6 +75,33 @@ export async function carryOut(
   for (const name of draft.deleted.flatMap(remoteNodeOf))
     await env.tool(["crm_node", "--force", "--remove", name]);
   return done;
+}
+
+/** What an agent has written since the plan, such as a database's record, is nobody's change that the plan could undo. */
+async function writeAtOnce(
+  env: PcsEnvironment,
+  prepared: Prepared,
+): Promise<Result<null, Failure>> {
+  let written = await writeDraft(env, prepared.stored, prepared.draft);
+  for (let left = MOST_REPEATS; left > 0; left--) {
+    if (written.ok || written.error.kind !== "outdated") break;
+    const read = await env.cib.read();
+    if (!read.ok || !haveSameSettings(read.value, prepared.stored)) break;
+    written = await writeIfAsPlanned(env, prepared, read.value);
+  }
+  return written;
+}
+
+async function writeIfAsPlanned(
+  env: PcsEnvironment,
+  { draft, draftFor }: Prepared,
+  cib: Element,
+): Promise<Result<null, Failure>> {
+  const upgraded = upgradeCib(cib);
+  const again = draftFor(upgraded.ok ? upgraded.value : cib);
+  const isRefused = again.remarks.some(({ severity }) => severity === "error");
+  if (isRefused || gistOf(again) !== gistOf(draft)) return err(OUTDATED);
+  return writeDraft(env, cib, again);
 }
 
 function failed(cause: string): Result<never, Failure> {
@@ -105,10 +135,10 @@ function removeStop(set: Element, stored: Element): void {
 /** After the stops: makes the change if it is still the one that was planned. */
 async function finish(
   env: PcsEnvironment,
-  { stored, draft, draftFor }: Prepared,
+  prepared: Prepared,
   leaving: readonly string[],
 ): Promise<Result<null, Failure>> {
-  const owner = versionOf(stored);
+  const owner = versionOf(prepared.stored);
   const read = await env.cib.read();
   if (!read.ok) return failed(read.error);
   if (applyStopsIn(read.value, owner).length !== leaving.length) return err(OUTDATED);
@@ -121,11 +151,7 @@ async function finish(
     );
   }
   // Agents may write attributes while they stop, so the version alone cannot tell.
-  const upgraded = upgradeCib(read.value);
-  const again = draftFor(upgraded.ok ? upgraded.value : read.value);
-  const isRefused = again.remarks.some(({ severity }) => severity === "error");
-  if (isRefused || gistOf(again) !== gistOf(draft)) return err(OUTDATED);
-  return writeDraft(env, read.value, again);
+  return writeIfAsPlanned(env, prepared, read.value);
 }
 
 function gistOf({ changes, base, cib }: Drafted): string {

@@ -9,6 +9,7 @@ import {
   exportCluster,
   jsonSchema,
 } from "../../../../internal/administration/config-file/mod.ts";
+import { setPair } from "../../../../internal/reports/forecast/mod.ts";
 import { EMPTY_CIB, MemoryCluster, NO_CLOCK, NO_WAIT } from "../../../harness/config-file.ts";
 
 const DUMMY = "agent: ocf:pacemaker:Dummy";
@@ -366,6 +367,18 @@ constraints:
       "outdated",
     );
     expect([cluster.cib.byId("x") !== null, cluster.cib.byId("y")]).toEqual([true, null]);
+  });
+
+  test("what an agent has written since the plan stays, and does not hold the change up", async () => {
+    const cluster = await clusterOf(SHOP);
+    const planned = await cluster.plan(`resources: {x: ${dummy}}`);
+    const config = cluster.cib.first("configuration")!.first("crm_config")!;
+    config.ensure("cluster_property_set").set("id", "options");
+    setPair(config, "cluster_property_set", "last-lrm-refresh", "17");
+    cluster.cib.set("epoch", "99");
+    expect((await applyPlan(cluster.env, planned, NO_WAIT, NO_CLOCK)).failure).toBeNull();
+    expect(cluster.cib.byId("x")).not.toBeNull();
+    expect(cluster.cib.descendants("nvpair").map((each) => each.get("value"))).toContain("17");
   });
 
   test("an old schema is kept where the change fits it, and never upgraded unasked", async () => {
