@@ -68,5 +68,6 @@ async function findingsNow(file: string | undefined): Promise<Finding[]> {
     return judge({ ...overview, acknowledged: [] }, savedFindings(overview)).findings;
   }
   const source = file === undefined ? await liveSource() : fileSource(file, undefined);
-  return source.ok ? (await inspect(source.value, { reuses: true })).findings : [];
+  const wishes = { reuses: true, comparesExamples: true };
+  return source.ok ? (await inspect(source.value, wishes)).findings : [];
 }

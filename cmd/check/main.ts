@@ -134,7 +134,7 @@ async function checkAll(
     failures,
     notValidated,
     assumptions,
-  } = await inspect(source.value, { timeoutMs, triesAdvice: true });
+  } = await inspect(source.value, { timeoutMs, triesAdvice: true, comparesExamples: true });
   const reasons = acknowledgements(source.value.cib);
   const accepted = acknowledgedIn(source.value.cib);
   const acknowledged = all.flatMap((each) => {

@@ -111,6 +111,12 @@ export const PROGRAMS: Program[] = [
     runs: [{ name: "guides", words: "local three-nodes two-nodes", gate: "examples" }],
   },
   {
+    file: "administration/short-form.ts",
+    about:
+      "a file with `services:` is applied, changed and pruned, and replaces the examples of 0.7.0 under a writing client",
+    runs: [LOCAL],
+  },
+  {
     file: "reports/pager.ts",
     about:
       "the verdict and the alert during an hour of routine work, and in eleven faults; takes no stack",
@@ -244,6 +250,12 @@ export const PROGRAMS: Program[] = [
     file: "databases/stock-databases.ts",
     about:
       "the distribution's `pgsql` and `mysql` on the cluster of `muster init`, under a writing client: a power loss, a short cut and a long one",
+    runs: [LOCAL],
+  },
+  {
+    file: "databases/redis.ts",
+    about:
+      "the guide to Redis and Valkey under a writing client: moves, a crash, and power cuts after which an old replica returns first",
     runs: [LOCAL],
   },
   {

@@ -277,9 +277,9 @@ async function addService(user: Administrator, cluster: Cluster): Promise<void> 
   await user.sees("This node has no systemd unit 'missing'");
   await user.fill({ "systemd unit": "wiki" });
   await user.go("Dry run");
-  await user.sees("agent: systemd:wiki");
+  await user.sees("unit: wiki");
   assert.ok(!cluster.configuration("node1").includes("wiki"));
-  await user.agree(`muster example service unit=wiki address=${ip} data=none`);
+  await user.agree(`muster example service unit=wiki address=${ip} data=none --short`);
   await user.page.goto("/ui/services/wiki");
   await user.page.locator(".ok[data-moves=wiki-address]").waitFor();
   assert.equal(systemd.state, "active");

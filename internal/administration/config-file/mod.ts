@@ -26,3 +26,4 @@ export {
 export { listOf, readWishes } from "./service/wishes.ts";
 export { WORDS } from "./service/words.ts";
 export { shortExample } from "./short/example.ts";
+export { olderExamples } from "./short/older.ts";

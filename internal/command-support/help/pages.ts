@@ -33,6 +33,7 @@ import operationsAndFencing from "../../../packaging/docs/operations-and-fencing
 };
 import ownApplication from "../../../packaging/docs/own-application.md" with { type: "text" };
 import packages from "../../../packaging/docs/packages.md" with { type: "text" };
+import redis from "../../../packaging/docs/redis.md" with { type: "text" };
 import remoteNodes from "../../../packaging/docs/remote-nodes.md" with { type: "text" };
 import remoteReference from "../../../packaging/docs/remote-reference.md" with { type: "text" };
 import ring from "../../../packaging/docs/ring.md" with { type: "text" };
@@ -60,6 +61,7 @@ export const GUIDES: Record<string, string> = {
   "file-server": fileServer,
   database,
   galera,
+  redis,
   openstack,
   "remote-nodes": remoteNodes,
   "shared-file-systems": sharedFileSystems,

@@ -38,6 +38,8 @@ export interface KnownAgent {
     | "hana";
   /** For an agent that also gives a promotion score to a replica that it would not promote after a crash: the node attribute, after the resource's id, that tells them apart. */
   inSync?: { suffix: string; value: RegExp };
+  /** It sets an instance's promotion score once, so a former primary keeps the best one. */
+  keepsScore?: true;
   /** Every replica counts as behind while one instance is missing. */
   needsAllPeers?: true;
   /** A former primary needs a new copy of the data, even after a planned switchover. */
@@ -187,7 +189,8 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
     data: "cache",
     port: { usual: 6379, parameter: "port" },
     ...REPL_INFO,
-    units: ["redis", "redis-server"],
+    units: ["redis", "redis-server", "valkey", "valkey-server"],
+    keepsScore: true,
     showsSync: "score",
   },
   "redis-server": { data: "cache" },

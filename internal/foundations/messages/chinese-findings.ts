@@ -104,6 +104,9 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "data-with-short-token.effect": "节点或交换机的短暂停顿就会停止这些服务，或导致其节点被隔离。",
   "data-with-short-token.next": "请恢复默认值；在默认值下，没有数据的地址仍会在约 8 秒后迁移：",
   "data-with-short-token.text": "节点静默仅 {seconds} 秒就被视为丢失，但 {ids} 可能有数据",
+  "older-example.effect": "它缺少该示例在其创建之后得到的修复。",
+  "older-example.next": "在应用简短形式之前不会有任何改变。以下命令显示应用后的效果：",
+  "older-example.text": "{service} 缺少当前示例中的一些设置",
   "address-waits-for-fencing.effect": "其节点丢失后，客户端要等待 20 秒或更久，而约 8 秒就足够了。",
   "address-waits-for-fencing.next":
     "如果其服务不保存数据，可让它在原节点不再应答后立即迁移。请在文件中为它的元属性添加 'requires: quorum'，或运行：",

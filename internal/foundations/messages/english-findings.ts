@@ -130,6 +130,10 @@ export const ENGLISH_FINDINGS = {
     "Go back to the default, with which an address without data still moves after about 8 s:",
   "data-with-short-token.text":
     "A silent node counts as lost after only {seconds} s, although {ids} can have data",
+  "older-example.effect": "It misses the repairs that the example has had since it was made.",
+  "older-example.next":
+    "Nothing changes until you apply the short form. This shows what that would do:",
+  "older-example.text": "{service} lacks settings of today's example",
   "address-waits-for-fencing.effect":
     "After the loss of its node, clients wait 20 s or more, where about 8 s would do.",
   "address-waits-for-fencing.next":

@@ -15,6 +15,15 @@ export const ENGLISH_REPLICATION = {
   "redis-restarts-in-place.effect":
     "It returns with what it had last stored, and the replicas drop their newer data.",
   "redis-restarts-in-place.next": "Let a replica take over at the first failure.",
+  "redis-stores-nothing.text": "{id} stores nothing on its disk",
+  "redis-stores-nothing.effect":
+    "After a stop or a power cut of all nodes, it starts empty, and its replicas follow.",
+  "redis-stores-nothing.next":
+    "Turn appendonly on, as 'muster help redis' shows. If it is only a cache, acknowledge the finding.",
+  "redis-stores-seldom.text": "{id} stores only snapshots on its disk",
+  "redis-stores-seldom.effect":
+    "A power cut of all nodes loses the writes since the last one, by default those of up to an hour.",
+  "redis-stores-seldom.next": "Turn appendonly on, as 'muster help redis' shows.",
   "commits-wait.text": "{subject} takes no writes, because no standby is connected",
   "commits-wait.next":
     "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port. With synchronous=when-possible, they also go on once every lost node has been fenced.",

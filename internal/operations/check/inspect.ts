@@ -35,6 +35,7 @@ import {
   sbdTimeoutsOf,
   settingsPlanOf,
   TAKE_OVER_CHECKS,
+  withOlderExamples,
   withSurvey,
   withTriedAdvice,
   withUnanswered,
@@ -70,6 +71,8 @@ interface Wishes {
   reuses?: boolean;
   /** Whether the commands of the findings are simulated, because they will be printed. */
   triesAdvice?: boolean;
+  /** Whether the services are compared with today's examples. That is only advice, and takes time. */
+  comparesExamples?: boolean;
 }
 
 export async function inspect(source: Source, wishes: Wishes = {}): Promise<Inspection> {
@@ -107,7 +110,8 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
   }
   const stopped = kind === "stopped" ? [finding("stopped", source.self, ["cluster", "start"])] : [];
   const state = { ...(live ?? cluster.state), acknowledged: [] };
-  const { findings } = judge(state, [...stopped, ...ofFailures, ...lasting]);
+  const advised = wishes.comparesExamples ? await compared(source, cluster, lasting) : lasting;
+  const { findings } = judge(state, [...stopped, ...ofFailures, ...advised]);
   const notValidated = survey === null ? [] : dependentResources(cluster.primitives);
   return {
     findings: wishes.triesAdvice ? await tried(cluster, findings) : findings,
@@ -115,6 +119,11 @@ export async function inspect(source: Source, wishes: Wishes = {}): Promise<Insp
     notValidated,
     assumptions: assumptionsOf(cluster),
   };
+}
+
+async function compared({ cib }: Source, cluster: Cluster, found: Finding[]): Promise<Finding[]> {
+  const { olderExamples } = await import("../../administration/config-file/mod.ts");
+  return withOlderExamples(found, olderExamples(cib), cluster);
 }
 
 async function tried(cluster: Cluster, findings: Finding[]): Promise<Finding[]> {

@@ -32,6 +32,7 @@ export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";
 export { type ResourceFiles, type SettingsPlan, settingsPlanOf } from "./service-files.ts";
 export { startedCluster } from "./started.ts";
 export { STORAGE_CHECKS } from "./storage-settings.ts";
+export { type OlderExample, withOlderExamples } from "./older-examples.ts";
 export { aboutOf, CHECKS, checkCluster, checkFailures } from "./table.ts";
 export { TAKE_OVER_CHECKS } from "./take-over.ts";
 export { findingLine, findingLines, listed, seconds } from "./text.ts";

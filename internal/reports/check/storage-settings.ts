@@ -1,5 +1,6 @@
-/** Settings of DRBD and NFS on one node that cost data or a failover. */
+/** Settings of DRBD, NFS and Redis on one node that cost data or a failover. */
 import { say } from "../../foundations/messages/mod.ts";
+import { replicatedRedis } from "./checks/parameters.ts";
 import type { Primitive } from "./primitives.ts";
 import { parametersOf } from "./relations.ts";
 import type { Check, Found } from "./types.ts";
@@ -70,11 +71,45 @@ export const STORAGE_CHECKS: readonly Check<StorageFacts>[] = [
       }
     },
   },
+  {
+    id: "redis-stores-nothing",
+    title: "a replicated Redis that stores nothing on its disk",
+    basis: "observed",
+    severity: "warning",
+    find: (facts) => redisStoring("nothing", facts).map((id) => about(id, "redis-stores-nothing.text")),
+  },
+  {
+    id: "redis-stores-seldom",
+    title: "a replicated Redis without `appendonly`",
+    basis: "observed",
+    severity: "notice",
+    find: (facts) => redisStoring("snapshots", facts).map((id) => about(id, "redis-stores-seldom.text")),
+  },
 ];
+
+function redisStoring(what: "nothing" | "snapshots", { primitives, read }: StorageFacts): string[] {
+  return replicatedRedis(primitives).flatMap((each) => {
+    const { config } = parametersOf(each);
+    const [file] = read(config ? [config] : ["/etc/redis.conf", "/etc/redis/redis.conf"]);
+    const text = file?.text.replace(
+      /^[ \t]*include\s+["']?([^"'\s]+).*/gim,
+      (line, path: string) => read([path])[0]?.text ?? line,
+    );
+    // A file that is included, but cannot be read, may have any setting.
+    const isKnown = text !== undefined && lastSetting(text, "include") === undefined;
+    if (!isKnown || lastSetting(text, "appendonly") === "yes") return [];
+    return (lastSetting(text, "save") === "" ? "nothing" : "snapshots") === what ? each.id : [];
+  });
+}
+
+function lastSetting(text: string, name: string): string | undefined {
+  const lines = [...text.matchAll(new RegExp(`^[ \\t]*${name}[ \\t]+(.*)`, "gim"))];
+  return lines.at(-1)?.[1]?.replace(/["'\s]/g, "").toLowerCase();
+}
 
 function about(
   id: string,
-  code: "drbd-no-fencing.text" | "drbd-old-handler.text" | "nfs-fsidd.text",
+  code: "drbd-no-fencing.text" | "drbd-old-handler.text" | "nfs-fsidd.text" | `redis-stores-${"nothing" | "seldom"}.text`,
 ): Found {
   return { subject: id, resources: [id], text: say(code, { id }) };
 }

@@ -26,6 +26,7 @@ import { WATCHDOG_CHECKS } from "./checks/watchdogs.ts";
 import type { Cluster } from "./cluster.ts";
 import { DATA_CHECKS } from "./data.ts";
 import { Simulator, type SingleFailure, singleFailures } from "./failures.ts";
+import { EXAMPLE_CHECKS } from "./older-examples.ts";
 import { runChecks } from "./run.ts";
 import { STORAGE_CHECKS } from "./storage-settings.ts";
 import { TAKE_OVER_CHECKS } from "./take-over.ts";
@@ -51,7 +52,8 @@ const OF_CLUSTER = {
 export const CHECKS: Readonly<Record<string, readonly Check<never>[]>> = {
   "Single failures": [...FAILURE_CHECKS, ...RECOVERY_CHECKS],
   ...OF_CLUSTER,
-  "DRBD, NFS and RabbitMQ": [...STORAGE_CHECKS, ...BROKER_CHECKS],
+  Settings: [...SETTING_CHECKS, ...EXAMPLE_CHECKS],
+  "DRBD, NFS, Redis and RabbitMQ": [...STORAGE_CHECKS, ...BROKER_CHECKS],
   "What muster cannot do": TAKE_OVER_CHECKS,
 };
 

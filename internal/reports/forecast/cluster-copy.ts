@@ -16,7 +16,7 @@ import {
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
 import { isTrue, Ocf } from "../../foundations/base/mod.ts";
-import { historiesOf, statesOf, upgradeCib } from "../../foundations/cib/mod.ts";
+import { historiesOf, knownAgent, statesOf, upgradeCib } from "../../foundations/cib/mod.ts";
 import { Element } from "../../foundations/xml/mod.ts";
 import { winsTie } from "../../ring/quorum/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../crm-output/mod.ts";
@@ -409,7 +409,7 @@ export class ClusterCopy {
       this.#demotedOn.set(id, node.name);
       for (const doubt of restartDoubts(node, id)) this.unknowns.add(doubt);
     }
-    if (task === "promote")
+    if (task === "promote" && !knownAgent(action.resource.type).keepsScore)
       handOverScore(this.cib, id, this.#demotedOn.get(id) ?? node.name, node.name);
   }
 

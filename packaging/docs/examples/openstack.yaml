@@ -124,7 +124,8 @@ resources:
   address-redis:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.12, cidr_netmask: 24}
-    meta: {failure-timeout: 10min}
+    # The stickiness outweighs the score that the agent leaves to a former primary, so that a move lasts.
+    meta: {failure-timeout: 10min, resource-stickiness: 2000}
 
 tags:
   addresses: [address-public, address-internal]

@@ -70,7 +70,7 @@ function prepareMachines(nodes: string[]): Promise<string[]> {
 /** The last node is the one that is fenced and crashed. init.ts and pager.ts type steps 3 and 6 of the install guide. */
 async function addService(nodes: string[]): Promise<string[]> {
   const last = nodes.at(-1)!;
-  const place = machines(["haproxy-address", "web"], ["node3", last]);
+  const place = machines(["move haproxy", "move web"], ["node3", last]);
   const faults = [
     ...(await read("install", place, {
       sections: /^(Set up fencing|Add the service)/,
@@ -82,7 +82,7 @@ async function addService(nodes: string[]): Promise<string[]> {
     ...(await read("install", place, {
       sections: /^[78]\./,
       rules: {
-        "pcs resource move": {
+        "muster move": {
           before: () => on("node1", "crm_resource --wait; pcs resource move web node1"),
         },
         "echo c": {

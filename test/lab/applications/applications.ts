@@ -98,7 +98,7 @@ function changeSettings(): void {
     `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=renewed.example.test -keyout /etc/ssl/private/ssl-cert-snakeoil.key -out ${CERTIFICATE} 2>/dev/null`,
     next(mail),
   );
-  const said = run(commandsOf("Renew a certificate")[0]!, next(mail));
+  const said = run("muster sync postfix --yes", next(mail));
   ensure(said.includes("snakeoil.key") && !said.includes("PRIVATE"), said);
   ensure(
     !must("node1", "cat /etc/bind/named.conf.options").includes("version"),

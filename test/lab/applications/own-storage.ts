@@ -7,7 +7,7 @@ import { LIMIT_S, type Machine, waitFor } from "../harness/emulated/machines.ts"
 import { until, unusable } from "../harness/machines.ts";
 import { INSTALLATION, prepareMirror, slower } from "./file-server/guide.ts";
 import { makeSite, runSteps, type Site, startCluster } from "./file-server/site.ts";
-import { commandsOf, SHOP } from "./own-application/guide.ts";
+import { commandsOf, exampleOf, SHOP } from "./own-application/guide.ts";
 
 const IDLE = `crm_resource --wait --timeout ${LIMIT_S}s`;
 const IN_SYNC = `${waitFor("grep -q ds:UpToDate/UpToDate /proc/drbd && ! grep -q drbd-fence-by /var/lib/pacemaker/cib/cib.xml")}
@@ -27,7 +27,7 @@ const file = (path: string, text: string): string => `cat >${path} <<'END'\n${te
 
 async function underUploads(site: Site, section: string, settled: string): Promise<void> {
   const { nodes, client } = site;
-  const [example, apply] = commandsOf(section).slice(-2) as [string, string];
+  const example = `${exampleOf(section)} >shop.yaml`;
   const address = /address=(\S+)/.exec(example)![1]!;
   // An emulated machine is too slow for the checks' usual times.
   const patient =
@@ -35,7 +35,7 @@ async function underUploads(site: Site, section: string, settled: string): Promi
   await nodes[0].must(
     `cd; ${example.replace("nas.example.com", "node3")} && ${slower("shop.yaml")} && ${patient}`,
   );
-  const said = await nodes[0].must(`cd; ${apply}`);
+  const said = await nodes[0].must("cd; muster apply shop.yaml --wait --yes");
   ensure(!said.includes("keeps data"), said);
   await client.must(
     `${file("/opt/uploader.py", UPLOADER)}\nsystemd-run -q --unit uploader python3 /opt/uploader.py ${address}`,

@@ -9,7 +9,7 @@ import { balancerPortOf, nodesOf } from "./clusters.ts";
 import { PACKAGES, type Service } from "./services.ts";
 import { type World, within } from "./world.ts";
 
-const ROOT = "together";
+export const ROOT = "together-2";
 
 /** Its addresses on both links, as `muster init` takes them. */
 export const withAddresses = (node: string): string =>

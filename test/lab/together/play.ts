@@ -182,7 +182,7 @@ export class Play {
 
   async #lostWrites(service: Service): Promise<number | null> {
     if (service.stored === undefined) return 0;
-    const acknowledged = answersOf(service).map(({ number }) => number);
+    const acknowledged = answersOf(service).flatMap(({ number }) => (number === "-" ? [] : number));
     const [node] = this.#world.holders(service);
     const read = node === undefined ? null : await this.#world.run(node, service.stored, 60);
     if (read?.code !== 0) return null;

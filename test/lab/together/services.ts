@@ -1,6 +1,7 @@
 /** The table of services. All run on each cluster at once, and each has a busy client. */
 import { peek } from "../harness/machines.ts";
 import { shareDisk } from "../harness/shared-disk.ts";
+import type { Cluster } from "./clusters.ts";
 import { type Edit, LOCAL_FILE } from "./events/settings.ts";
 import type { Answer } from "./judge/story.ts";
 import type { World } from "./world.ts";
@@ -18,6 +19,8 @@ export interface Service {
   port?: number;
   /** It has no data, and may run twice. */
   isStateless?: true;
+  /** The only clusters that run it, to spare the processors. No release up to 0.7.0 has its example. */
+  clusters?: string[];
   /** The time between two answers of a healthy service. */
   everyS: number;
   /** What the guide asks for before `muster apply`, apart from that in services/root.sh. */
@@ -38,7 +41,7 @@ export interface Service {
 
 /** Debian's packages in the machines' root. */
 export const PACKAGES =
-  "resource-agents fence-agents-common fence-agents-sbd adduser haproxy nginx php-fpm php-mysql mariadb-server postgresql python3 curl kmod e2fsprogs libfaketime";
+  "resource-agents fence-agents-common fence-agents-sbd adduser haproxy nginx php-fpm php-mysql mariadb-server postgresql redis-server python3 curl kmod e2fsprogs libfaketime";
 
 const HAPROXY = "/etc/haproxy/haproxy.cfg";
 const MARIADB = "/etc/mysql/mariadb.conf.d/90-cluster.cnf";
@@ -99,6 +102,17 @@ export const SERVICES: Service[] = [
     secondWriter: writeOnOlderTimeline,
   },
   {
+    name: "cache",
+    id: "redis",
+    example: "redis",
+    host: 103,
+    port: 6379,
+    clusters: ["three", "pair"],
+    everyS: 0.2,
+    signal: (name) => `kill -${name} $(cat /run/redis/redis-server.pid)`,
+    stored: "REDISCLI_AUTH=lab redis-cli -e smembers written",
+  },
+  {
     name: "timer",
     id: "billing",
     example: "service unit=billing.timer data=none",
@@ -106,6 +120,11 @@ export const SERVICES: Service[] = [
     secondWriter: runsByTurns,
   },
 ];
+
+export function runsOn({ isStateless, clusters }: Service, cluster: Cluster): boolean {
+  if (clusters) return clusters.includes(cluster.name) && !process.argv.includes("--release");
+  return isStateless === true || !cluster.isStateless;
+}
 
 async function fillSiteDisk(world: World, [first]: string[]): Promise<void> {
   await shareDisk(world.machines, SITE_DISK);

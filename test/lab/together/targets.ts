@@ -2,7 +2,7 @@
 import type { Overview } from "../../../internal/reports/status/mod.ts";
 import { type Cluster, nodesOf } from "./clusters.ts";
 import type { Target } from "./events/event.ts";
-import { SERVICES, type Service } from "./services.ts";
+import { runsOn, SERVICES, type Service } from "./services.ts";
 import type { World } from "./world.ts";
 
 /** The suffixes that stand for machines whatever runs where. A node's name is one too. */
@@ -22,7 +22,7 @@ const ALL_BUT = /^all-but-(.*)/;
 export function hasTarget(cluster: Cluster, suffix: string): boolean {
   if (ALL_BUT.test(suffix)) return true;
   const service = serviceOf(suffix === "standby" ? "primary" : suffix);
-  if (service !== undefined) return service.isStateless === true || !cluster.isStateless;
+  if (service !== undefined) return runsOn(service, cluster);
   const nodes = FIXED[suffix]?.(cluster) ?? nodesOf(cluster).filter((node) => node === suffix);
   return suffix === "dc" || nodes.length > 0;
 }

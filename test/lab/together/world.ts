@@ -7,7 +7,7 @@ import { LAB, peek, STATE } from "../harness/machines.ts";
 import { disarm } from "../harness/watchdogs/hardware.ts";
 import { balancerPortOf, type Cluster, nodesOf } from "./clusters.ts";
 import type { Order } from "./judge/story.ts";
-import { SERVICES, type Service } from "./services.ts";
+import { runsOn, SERVICES, type Service } from "./services.ts";
 
 export const nowS = (): number => Date.now() / 1000;
 export const sleepS = (seconds: number): Promise<void> => Bun.sleep(Math.max(0, seconds) * 1000);
@@ -48,7 +48,7 @@ export class World {
 
   constructor(cluster: Cluster, log: string) {
     this.cluster = cluster;
-    this.services = SERVICES.filter((each) => each.isStateless || !cluster.isStateless);
+    this.services = SERVICES.filter((each) => runsOn(each, cluster));
     this.machines = [
       nodesOf(cluster),
       cluster.arbitrator ?? [],

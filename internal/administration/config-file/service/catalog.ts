@@ -15,6 +15,7 @@ import {
   nfsExample,
   serviceExample,
 } from "./examples.ts";
+import { redisExample } from "./redis.ts";
 import { routed, withStandIns } from "./routed.ts";
 import { DATA_WORDS } from "./storage.ts";
 import { listOf, readWishes, type Words } from "./wishes.ts";
@@ -48,7 +49,7 @@ export const EXAMPLES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
       source: serviceExample,
       about: "your own systemd units, container or timer; see 'muster help own-application'",
       samples: { unit: "nginx" },
-      choices: ["data", "directory", "device", "fstype", "drbd", "check", "address-first"],
+      choices: ["data", "directory", "device", "fstype", "drbd", "check", "address-first", "settings-files"],
       takesFailover: true,
     },
   ],
@@ -80,6 +81,7 @@ export const EXAMPLES: ReadonlyMap<string, Entry> = new Map<string, Entry>([
     },
   ],
   ["galera", { source: galera, about: "MariaDB with Galera", adapt: adaptGalera }],
+  ["redis", { source: redisExample, about: "Redis or Valkey with replicas", choices: ["server"] }],
   [
     "openstack",
     {
@@ -124,7 +126,7 @@ export function exampleFor(name: string, words: Words, site: ExampleSite): Resul
     failover === "fast" ||
     addresses.length > 1 ||
     listOf(words.get("unit")).length > 1 ||
-    [...DATA_WORDS, "address-first"].some((key) => words.has(key));
+    [...DATA_WORDS, "address-first", "settings-files"].some((key) => words.has(key));
   if (isUnanswered && needsAnswer)
     return err("first say where the data live: data=none, data=nfs, data=disk or data=drbd");
   const source = isUnanswered ? service : entry.source;

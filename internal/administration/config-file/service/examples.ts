@@ -45,9 +45,10 @@ export function serviceExample(words: Words, wishes: Wishes, site: ExampleSite):
   const ids = idsOf(names).map((stem) => prefixed(wishes, stem));
   const id = (suffix: string): string => ids[0] + suffix;
   const checks = checksOf(wishes.check, names.length);
+  const files = listOf(words.get("settings-files"));
   const units = names.map((name, at) => ({
     id: ids[at]!,
-    lines: unit(ids[at]!, name, checks[at], intervalOf(checks[at])),
+    lines: unit(ids[at]!, name, checks[at], intervalOf(checks[at]), at === 0 ? files : []),
   }));
   const isFirst = isAddressFirst(words, wishes);
   const isOnAll = !isFirst && data === "none" && runsOnAllNodes(names, wishes);
@@ -134,6 +135,8 @@ function mistakeIn(words: Words, wishes: Wishes): string | null {
     return "name each unit only once";
   if (checksOf(wishes.check, names.length).length > names.length)
     return "there are more checks than units; give one for each unit, in the same order";
+  const relative = listOf(words.get("settings-files")).find((path) => !path.startsWith("/"));
+  if (relative !== undefined) return `settings-files takes absolute paths, not '${relative}'`;
   if (first !== undefined && parseBoolean(first) === null)
     return `address-first is 'yes' or 'no', not '${first}'`;
   const isFast = wishes.failover === "fast";
@@ -206,7 +209,7 @@ function isFenceDevice(agent: string): boolean {
   return agent.startsWith("stonith:") && agent !== "stonith:fence_watchdog";
 }
 
-function prefixed({ prefix }: Wishes, id: string): string {
+export function prefixed({ prefix }: Wishes, id: string): string {
   return prefix === undefined ? id : `${prefix}-${id}`;
 }
 
@@ -223,7 +226,7 @@ function addressParts(
   return addresses.map((each, at) => ({ id: idOf(at), lines: address(idOf(at), each, meta) }));
 }
 
-function orSamples(wishes: Wishes, ...hosts: number[]): Wishes {
+export function orSamples(wishes: Wishes, ...hosts: number[]): Wishes {
   const samples = hosts.map((host): Address => ({ ip: `192.0.2.${host}`, cidr_netmask: 24 }));
   return wishes.addresses.length > 0 ? wishes : { ...wishes, addresses: samples };
 }

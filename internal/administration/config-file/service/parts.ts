@@ -57,6 +57,7 @@ export function unit(
   name: string,
   check: string | undefined,
   interval?: string,
+  settingsFiles: string[] = [],
 ): Lines {
   const isTimer = /\.(timer|path)$/.test(name);
   // MariaDB's unit allows 900 s, for a recovery after a crash and for flushing a large cache.
@@ -78,6 +79,7 @@ export function unit(
       isTimer && check === undefined ? [] : health,
       "# At its third failure on a node, it leaves that node if another one can run it.",
       Object.entries({ ...LIMITS, ...expiry }).map((pair) => pair.join(": ")),
+      settingsFiles.length > 0 ? `settings-files: ${flow(settingsFiles.join())}` : [],
     ),
     block(
       "operations",

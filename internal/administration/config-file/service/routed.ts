@@ -39,8 +39,10 @@ export function routed(text: string, { addresses, ports, provider }: Wishes): Re
 function replace(document: Document, address: YAMLMap, port: number): void {
   address.set("agent", PORT_AGENT);
   address.set("parameters", document.createNode({ port }, { flow: true }));
+  const stickiness = address.getIn(["meta", "resource-stickiness"]);
   address.delete("meta");
-  address.set("meta", document.createNode(LIMITS, { flow: true }));
+  const meta = { ...LIMITS, ...(stickiness !== undefined && { "resource-stickiness": stickiness }) };
+  address.set("meta", document.createNode(meta, { flow: true }));
 }
 
 /** It follows the address, and has no influence on where that runs. */

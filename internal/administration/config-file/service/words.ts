@@ -10,6 +10,8 @@ export const WORDS = {
   drbd: ["r0", "the name of the DRBD resource"],
   check: ["http://localhost/[,...]", "a health check; see 'muster help health-checks'"],
   "address-first": ["yes", "for a service that binds its floating address"],
+  "settings-files": ["/PATH[,...]", "further files for 'muster sync'"],
+  server: ["valkey", "in place of Redis"],
   version: ["17", "PostgreSQL's, if several are installed"],
   clients: ["192.0.2.0/24", "who may mount the file server's share"],
   address: ["ADDRESS[/LENGTH][@INTERFACE][,...]", "its floating addresses"],
@@ -29,6 +31,7 @@ export const KINDS = {
   nfs: "file-server",
   postgresql: "postgres",
   galera: "galera",
+  redis: "redis",
 } as const;
 
 export type Kind = keyof typeof KINDS;

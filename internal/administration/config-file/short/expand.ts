@@ -19,6 +19,7 @@ import {
   type Part,
   partsIn,
   partsOf,
+  serverOf,
   unitsIn,
 } from "./parts.ts";
 
@@ -38,9 +39,7 @@ interface Present {
 export function expandServices(file: Merged, cib: Element): Result<Merged, Message[]> {
   const { services, ...rest } = file.data;
   if (services === undefined) return ok(file);
-  const { data: all } = readConfiguration(cib, { withState: false, isSecret: () => false });
-  const named = entriesOf(services).map(([name]) => name);
-  const present = { cib, all, services: servicesOf(cib), named };
+  const present = presentIn(cib, entriesOf(services).map(([name]) => name));
   const owners = new Map([...resourcesIn(rest["resources"])].map(({ id }) => [id, "'resources:'"]));
   const files: NamedFile[] = [];
   const errors: Message[] = [];
@@ -74,13 +73,18 @@ export function expandServices(file: Merged, cib: Element): Result<Merged, Messa
   return merged.ok ? ok({ ...merged.value, fileOf: file.fileOf }) : merged;
 }
 
+export function presentIn(cib: Element, named: string[]): Present {
+  const { data: all } = readConfiguration(cib, { withState: false, isSecret: () => false });
+  return { cib, all, services: servicesOf(cib), named };
+}
+
 function wordOf(part: Part | undefined): string | undefined {
   const words = { [ADDRESS]: "address", [MOUNT]: "directory", [DRBD]: "drbd" };
   return part?.type.startsWith("systemd:") ? "unit" : words[part?.type ?? ""];
 }
 
 /** `owners` has, by id, the part of the file that has a resource. */
-function expand(
+export function expand(
   name: string,
   { kind: given = "service", ...entry }: Mapping,
   present: Present,
@@ -134,6 +138,11 @@ export function mistakeIn(kind: Kind, words: ReadonlyMap<string, string>): Mista
     ];
   if (kind === "service" && !words.has("data"))
     return ["needs 'data:' with none, nfs, disk or drbd; see 'muster help own-application'"];
+  if (["postgresql", "haproxy"].includes(kind) && words.has("nodes"))
+    return [
+      `a service of the kind '${kind}' runs on all nodes; keep it off one by a location under 'constraints:'`,
+      "nodes",
+    ];
   if (kind === "nfs" && !words.has("clients"))
     return ["needs 'clients:' with the network that may mount the share"];
   return kind === "service" || words.has("address") || words.has("balancer-port")
@@ -192,7 +201,7 @@ function recognize(
 
 function programsIn(parts: readonly Part[]): string[] {
   const isProgram = (type: string): boolean =>
-    /^systemd:|:(postgresql|galera|nfsserver)$/.test(type);
+    /^systemd:|:(postgresql|galera|redis|nfsserver)$/.test(type);
   return parts.map(({ type }) => type.replace(/\.service$/, "")).filter(isProgram);
 }
 
@@ -214,6 +223,11 @@ function whyNotChanged(name: string, wanted: Part[], parts: Part[]): Mistake | n
     return [
       `the cluster has a service '${name}' of another kind; give this one another name`,
       "kind",
+    ];
+  if (serverOf(wanted) !== serverOf(parts))
+    return [
+      `the other server would start without the data of ${name}. Add it as a further service, copy the data, and then remove this one`,
+      "server",
     ];
   if (storageOf(wanted) === storageOf(parts)) return null;
   const foldersOf = (all: Part[]): string =>

@@ -13,10 +13,11 @@ export interface Part {
   parent: string | undefined;
 }
 
-export const [ADDRESS, MOUNT, DRBD] = [
+export const [ADDRESS, MOUNT, DRBD, REDIS] = [
   "ocf:heartbeat:IPaddr2",
   "ocf:heartbeat:Filesystem",
   "ocf:linbit:drbd",
+  "ocf:heartbeat:redis",
 ];
 
 function texts(data: Data | undefined): Part["parameters"] {
@@ -54,6 +55,11 @@ export function ofType(parts: readonly Part[], type: string): Part[] {
 
 export function unitsIn(parts: readonly Part[]): Part[] {
   return parts.filter(({ type }) => type.startsWith("systemd:"));
+}
+
+/** The word `server` of Redis's example. */
+export function serverOf(parts: readonly Part[]): "valkey" | undefined {
+  return ofType(parts, REDIS)[0]?.parameters["bin"]?.includes("valkey") ? "valkey" : undefined;
 }
 
 /** The tags that name nothing but these parts, with their members. */

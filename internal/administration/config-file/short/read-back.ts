@@ -11,6 +11,8 @@ import {
   ofType,
   type Part,
   partsOf,
+  REDIS,
+  serverOf,
   tagsOf,
   topsOf,
   unitsIn,
@@ -70,7 +72,8 @@ function list(values: (string | undefined)[]): Data | undefined {
   return all.length > 1 ? all : all[0];
 }
 
-function guesses(all: Mapping, parts: Part[]): Mapping[] {
+/** The words that may have made these parts, the likeliest first. */
+export function guesses(all: Mapping, parts: Part[]): Mapping[] {
   const valuesOf = (type: string, name: string): (string | undefined)[] =>
     ofType(parts, type).map(({ parameters }) => parameters[name]);
   const addresses = ofType(parts, ADDRESS).map(
@@ -96,6 +99,7 @@ function guesses(all: Mapping, parts: Part[]): Mapping[] {
       }),
     ];
   if (has("ocf:heartbeat:galera")) return [present({ kind: "galera", ...common })];
+  if (has(REDIS)) return [present({ kind: "redis", server: serverOf(parts), ...common })];
   if (clients !== undefined)
     return [
       present({
@@ -125,9 +129,14 @@ function guesses(all: Mapping, parts: Part[]): Mapping[] {
     directory: list((binds.length > 0 ? binds : [mount]).map((each) => each?.["directory"])),
     fstype: ["nfs", "ext4"].includes(mount?.["fstype"] ?? "") ? undefined : mount?.["fstype"],
     check: list(checks),
+    "settings-files": list(units[0]?.meta["settings-files"]?.split(",") ?? []),
     ...common,
   });
-  return units.length === 0
-    ? []
-    : [words, ...["true", "false"].map((is) => ({ ...words, "address-first": is }))];
+  if (units.length === 0) return [];
+  const isProxy = words["unit"] === "haproxy" && data === "none";
+  return [
+    words,
+    ...["true", "false"].map((is) => ({ ...words, "address-first": is })),
+    ...(isProxy ? [present({ kind: "haproxy", check: words["check"], ...common })] : []),
+  ];
 }

@@ -1,4 +1,4 @@
-/** Adds a whole service, by the file that `muster example service` prints for the same words. */
+/** Adds a whole service, by the short form that `muster example service` prints for the same words. */
 import { type Result, shell } from "../../../foundations/base/mod.ts";
 import { Applied, ApplyRequest, orProblem, Problem } from "../../../reports/status/mod.ts";
 import { DoneView, FileDryRunView } from "../../web/mod.ts";
@@ -18,7 +18,7 @@ export async function servicePage(
 ): Promise<Response> {
   const { text, warnings, units } = await fileFor(request, words);
   for (const unit of units) await requireUnit(request, unit);
-  const command = shell`muster example service ${[...words].map((pair) => pair.join("="))}`;
+  const command = shell`muster example service ${[...words].map((pair) => pair.join("="))} --short`;
   const [dryRun, sinceMs] = [version === "", request.nowMs()];
   if (!dryRun) request.log.write("info", `${request.who.user} adds a service`);
   const call = ApplyRequest.parse({ text, dryRun, ...(!dryRun && { ifVersion: version }) });
@@ -46,20 +46,21 @@ async function fileFor(
   request: WebRequest,
   words: Words,
 ): Promise<{ text: string; warnings: string[]; units: string[] }> {
-  const { exampleIds, listOf, readWishes, serviceExample } = await import(
+  const { exampleIds, listOf, readWishes, serviceExample, shortExample } = await import(
     "../../../administration/config-file/mod.ts"
   );
   const { nodes, resources } = overviewOf(request);
   const members = nodes.filter(({ type }) => type === "member").map(({ name }) => name);
   const example = required(
     serviceExample(words, required(readWishes(words)), {
-      nodes: words.get("nodes")?.split(/[\s,]+/) ?? members,
+      nodes: words.has("nodes") ? listOf(words.get("nodes")) : members,
       agents: resources.map(({ agent }) => agent),
     }),
   );
   const ids = resources.flatMap(({ id, parents }) => [id, ...parents]);
   const taken = exampleIds(example.text).filter((id) => ids.includes(id));
-  if (taken.length === 0) return { ...example, units: listOf(words.get("unit")) };
+  const text = required(shortExample("service", words));
+  if (taken.length === 0) return { ...example, text, units: listOf(words.get("unit")) };
   const next = "Edit that service, or delete it first.";
   throw new Problem(409, "request", `The cluster already has ${taken.join(", ")}`, next);
 }

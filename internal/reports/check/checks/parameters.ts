@@ -237,7 +237,7 @@ function isForOneNode(primitive: Primitive): boolean {
   );
 }
 
-function replicatedRedis(primitives: readonly Primitive[]): Primitive[] {
+export function replicatedRedis(primitives: readonly Primitive[]): Primitive[] {
   return primitives.filter(
     ({ wanted, agent, resource }) =>
       wanted && agent === "ocf:heartbeat:redis" && resource.top().promotable,

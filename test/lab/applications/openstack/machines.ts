@@ -62,8 +62,9 @@ const withAddresses = (text: string): string =>
 
 /** Gives each node the files that a guide shows. Redis's are only further lines. */
 export function putFiles(guide: string, edit = (text: string, _node: string) => text): void {
+  const guides = guide === "openstack" ? [guide, "redis"] : [guide];
   for (const node of NODES)
-    for (const { path, text } of shownFiles(guide)) {
+    for (const { path, text } of guides.flatMap(shownFiles)) {
       const own = edit(text, node).replaceAll("192.0.2.21", ownAddress(node));
       install([node], "/root/shown", withAddresses(own));
       must(node, `cat /root/shown ${path.endsWith("redis.conf") ? ">>" : ">"} ${path}`);

@@ -55,9 +55,9 @@ export interface Happening {
 
 /** Suffixes for events that happen to a machine. */
 export const MEMBERS = ["primary", "standby", "dc"];
-export const MACHINES = ["site", "primary", "web", "timer", "standby", "dc", "remote"];
+export const MACHINES = ["site", "primary", "web", "timer", "cache", "standby", "dc", "remote"];
 /** Suffixes for events that happen to a service. */
-export const PROGRAMS = ["site", "primary", "web"];
+export const PROGRAMS = ["site", "primary", "web", "cache"];
 
 /** A planned move or restart of any service, on a busy host. */
 export const MOVE_S = 25;

@@ -60,6 +60,24 @@ def database(address):
             yield number, int(answer(), 16)
 
 
+def cache(address):
+    """Replication is asynchronous. So a write has to last only once all replicas that the primary knows of have it."""
+
+    def ask(command):
+        link.sendall(command.encode() + b"\r\n")
+        line = stream.readline()
+        if line[:1] in b"-":
+            raise OSError(line)
+        return stream.read(int(line[1:]) + 2) if line[:1] == b"$" else line[1:]
+
+    with connect(address, 6379) as link, link.makefile("rb") as stream:
+        ask("AUTH lab")
+        for number in numbers:
+            replicas = ask("INFO replication").count(b",state=")
+            ask(f"SADD written {number}")
+            yield number if int(ask(f"WAIT {replicas} 100")) >= replicas else "-", "-"
+
+
 def use(address, pause, route):
     while True:
         try:

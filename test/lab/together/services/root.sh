@@ -1,7 +1,7 @@
 #!/bin/bash
 # Runs in the machines' root before its first boot: the applications' own settings. None starts by itself.
 set -e
-systemctl -q disable haproxy nginx php8.4-fpm mariadb postgresql phpsessionclean.timer 2>/dev/null
+systemctl -q disable haproxy nginx php8.4-fpm mariadb postgresql redis-server phpsessionclean.timer 2>/dev/null
 systemctl -q enable pcsd
 echo hacluster:lab | chpasswd
 mkdir -p /etc/muster/rolling
@@ -31,6 +31,8 @@ cat >/usr/share/shop/all.php <<'END'
 END
 
 echo 'host postgres app samenet trust' >>/etc/postgresql/17/main/pg_hba.conf
+
+printf '%s\n' 'bind 0.0.0.0' 'requirepass lab' 'masterauth lab' 'appendonly yes' 'repl-diskless-sync-delay 0' >>/etc/redis/redis.conf
 
 cat >/etc/systemd/system/billing.timer <<'END'
 [Timer]

@@ -52,6 +52,7 @@ const OWN = fc.tuple(
     { unit: "nginx" },
     { unit: ["php8.4-fpm", "nginx"] },
     { unit: "nginx", check: "http://localhost/" },
+    { unit: ["a", "b"], "settings-files": ["/opt/a", "/opt/b"] },
     { unit: ["a", "b"], check: ["none", "tcp://localhost:25"] },
   ),
   fc.constantFrom(
@@ -67,6 +68,8 @@ const OTHERS = fc.tuple(
   fc.constantFrom(
     { kind: "postgresql" },
     { kind: "postgresql", version: 16 },
+    { kind: "redis" },
+    { kind: "redis", server: "valkey", ...PAIR },
     {
       kind: "nfs",
       clients: "10.0.0.0/8",
@@ -84,7 +87,7 @@ const GALERA = fc.constant([
 
 test.each([
   ["own units", OWN, 60],
-  ["the other kinds", OTHERS, 20],
+  ["the other kinds", OTHERS, 40],
   ["Galera", GALERA, 1],
 ] as const)(
   "%s: the words come back, and a second apply changes nothing",
@@ -105,6 +108,7 @@ test.each([
   ["service", "unit=nginx data=drbd directory=/var/a address=10.0.0.8,10.0.0.9"],
   ["haproxy", "address=10.0.0.8,10.0.0.9"],
   ["postgresql", "address=10.0.0.8,10.0.0.9"],
+  ["redis", "address=10.0.0.8 server=valkey"],
   ["nfs", "address=10.0.0.8 clients=10.0.0.0/8"],
 ])(
   "a service of the example %s is recognized under another name, also in a cluster that has grown",
@@ -116,6 +120,41 @@ test.each([
     expect(await changesOf(memory, short.value, true)).toEqual([]);
     memory.cib.descendants("nodes")[0]!.append(new Element("node", { id: "0", uname: "node0" }));
     expect(await changesOf(memory, short.value, true)).toEqual([]);
+  },
+);
+
+test.each([
+  { unit: "a", data: "none", address: "10.0.0.8" },
+  { unit: "a", data: "none", address: "10.0.0.8", nodes: ["node1", "node3"] },
+  { unit: "a", data: "drbd", directory: "/a", address: "10.0.0.8" },
+  { kind: "haproxy", address: ["10.0.0.8", "10.0.0.9"] },
+  { kind: "nfs", clients: "10.0.0.0/8", address: "10.0.0.8" },
+  { kind: "postgresql", address: "10.0.0.8" },
+  { kind: "galera", address: "10.0.0.8" },
+  { kind: "redis", address: "10.0.0.8" },
+])("the file with %j changes nothing after a node is added or removed", async (shop) => {
+  const file = stringify({ services: { shop } });
+  for (const removed of [[], ["1"], ["1", "4"]]) {
+    const memory = await clusterWith(file);
+    addNode(memory, 4);
+    for (const node of memory.cib.descendants("node")) if (removed.includes(node.id)) node.remove();
+    expect(await changesOf(memory, file, true)).toEqual([]);
+  }
+});
+
+test("another server for Redis is refused, since it would start empty", async () => {
+  const file = "services:\n  a:\n    kind: redis\n    address: 10.0.0.8\n";
+  const planned = (await clusterWith(file)).plan(`${file}    server: valkey\n`, FORCE);
+  await expect(planned).rejects.toThrow(/f:5: .*would start without the data of a/);
+});
+
+test.each(["../../README", "install", "own-application", "redis"])(
+  "each file of %s.md is applied",
+  async (guide) => {
+    const page = readFileSync(join(import.meta.dir, `../../../../packaging/docs/${guide}.md`), "utf8");
+    const files = [...page.matchAll(/```yaml\n(\w.*?)```/gs)].map(([, text]) => text!);
+    expect(files).not.toEqual([]);
+    for (const file of files) expect(await changesOf(await clusterWith(file), file)).toEqual([]);
   },
 );
 
@@ -157,6 +196,14 @@ describe("the guide's file", () => {
     ["kind: postgresql", "kind: postgres", /f:14: .*use service, haproxy, nfs, postgresql/],
     ["kind: postgresql", "kind: postgresql\n    data: nfs", /f:15: .*does not take this key/],
     ["\n    address: 192.0.2.20", "", /f:13: .*needs 'address:'/],
+    ["kind: postgresql", "kind: postgresql\n    nodes: node1", /f:15: .*runs on all nodes/],
+    ["kind: postgresql", "kind: redis\n    server: keydb", /f:15: .*'redis' or 'valkey'/],
+    ["kind: postgresql", "type: postgresql", /f:14: .*type/],
+    ["services:", "service:", /f:1: .*did you mean 'services'/],
+    ["    directory:", "    directories:", /f:11: .*did you mean 'directory'/],
+    ["    directory: /var/www/shop\n", "", /f:\d+: .*directory: /],
+    ["    unit: haproxy", "    unit=haproxy", /f:3: /],
+    ["    check:", "    health-check:", /f:6: .*'check'/],
     ["/var/www/shop", "/srv/shop", /f:11: .*leave the data of shop behind/],
     ["nas.example.com", "other.example.com", /f:10: .*leave the data/],
     [

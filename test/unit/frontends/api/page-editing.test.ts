@@ -146,7 +146,7 @@ test("a service is added by the example's file, as its dry run has shown it", as
   const hidden = [...html.matchAll(/type="hidden" name="(\w+)" value="([^"]*)"/g)];
   const agreed = Object.fromEntries(hidden.map(([, name, value]) => [name, value]));
   expect((await visit("/ui/forms/service/do", agreed)).status).toBe(200);
-  const text = expect.stringContaining("agent: systemd:wiki");
+  const text = expect.stringContaining("services:\n  wiki:\n    unit: wiki\n");
   expect(applied).toMatchObject([
     { text, dryRun: true },
     { text, dryRun: false, ifVersion: agreed["version"], force: false },

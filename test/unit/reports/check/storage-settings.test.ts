@@ -1,8 +1,10 @@
-/** The settings of DRBD and NFS on a node, and the cure for DRBD's older handler. */
+/** The settings of DRBD, NFS and Redis on a node, and the cure for DRBD's older handler. */
 import { expect, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { clusterOf, runChecks, STORAGE_CHECKS } from "../../../../internal/reports/check/mod.ts";
+import { runningCluster } from "../../../harness/examples.ts";
+import { TIME } from "../../../harness/paper-cluster.ts";
 import { inputOf, typed } from "./cases.ts";
 
 const resources =
@@ -42,6 +44,25 @@ test.each<[string, Record<string, string>]>([
       .map((each) => each.kind)
       .join(),
   ).toBe(kind);
+});
+
+test.each([
+  ["redis-stores-nothing", 'save 60 1\nSAVE ""\n# appendonly yes'],
+  ["redis-stores-nothing", "appendonly yes\ninclude /etc/off.conf"],
+  ["redis-stores-seldom", 'save ""\nsave 60 1\nappendonly no'],
+  ["redis-stores-seldom", ""],
+  ["", 'include /etc/off.conf\n appendonly "yes"\r'],
+  ["", 'save ""\ninclude /etc/valkey/conf.d/*.conf'],
+])("finds '%s' in Redis's settings %j", async (kind, text) => {
+  const cib = await runningCluster("services: {a: {kind: redis, server: valkey, address: 10.0.0.8}}");
+  const { primitives } = clusterOf({ cib, conf: null, options: TIME });
+  const files = [
+    { path: "/etc/valkey/valkey.conf", text },
+    { path: "/etc/off.conf", text: "save ''\nappendonly no" },
+  ];
+  const read = (paths: string[]) => files.filter(({ path }) => paths.includes(path));
+  const found = runChecks(STORAGE_CHECKS, { primitives, read });
+  expect(found.map((each) => each.kind).join()).toBe(kind);
 });
 
 test("behind drbd-fence-peer, a handler reads words and gets cibadmin's exit code", () => {

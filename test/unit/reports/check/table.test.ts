@@ -206,6 +206,8 @@ test("every check has a case, an id of its own, and its line in the manual", () 
   const tested = [
     ...CASES.map(([kind]) => kind),
     ...[...TAKE_OVER_CHECKS, ...STORAGE_CHECKS, ...BROKER_CHECKS].map(({ id }) => id),
+    // older-examples.test.ts has it.
+    "older-example",
   ];
   expect(ids.filter((id) => !tested.includes(id))).toEqual([]);
   const all = [...ids, ...Object.keys(FINDINGS)];
