@@ -16,6 +16,7 @@ export {
 } from "./data-folders.ts";
 export type { SingleFailure } from "./failures.ts";
 export { BOOT_PATHS, bootRivals, type Need, needKey } from "./needs.ts";
+export { type OlderExample, withOlderExamples } from "./older-examples.ts";
 export { dependentResources, type NodePlan, planFor, type Validation } from "./plan.ts";
 export { gist } from "./refusals.ts";
 export {
@@ -32,7 +33,6 @@ export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";
 export { type ResourceFiles, type SettingsPlan, settingsPlanOf } from "./service-files.ts";
 export { startedCluster } from "./started.ts";
 export { STORAGE_CHECKS } from "./storage-settings.ts";
-export { type OlderExample, withOlderExamples } from "./older-examples.ts";
 export { aboutOf, CHECKS, checkCluster, checkFailures } from "./table.ts";
 export { TAKE_OVER_CHECKS } from "./take-over.ts";
 export { findingLine, findingLines, listed, seconds } from "./text.ts";

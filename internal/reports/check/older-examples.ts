@@ -47,12 +47,17 @@ export function withOlderExamples(
   const concerns = ({ resources }: OlderExample, { subject }: Finding): boolean =>
     resources.includes(subject);
   const open = examples.flatMap((example) => {
-    const gone = declined.filter((each) => concerns(example, each)).map(({ kind }) => REPAIRS[kind]);
+    const gone = declined
+      .filter((each) => concerns(example, each))
+      .map(({ kind }) => REPAIRS[kind]);
     const settings = example.settings.filter((each) => !gone.includes(each));
     return settings.length === 0 ? [] : { ...example, settings };
   });
   const replaced = repairs.filter(
     (each) => !declined.includes(each) && open.some((example) => concerns(example, each)),
   );
-  return [...findings.filter((each) => !replaced.includes(each)), ...runChecks(EXAMPLE_CHECKS, open)];
+  return [
+    ...findings.filter((each) => !replaced.includes(each)),
+    ...runChecks(EXAMPLE_CHECKS, open),
+  ];
 }

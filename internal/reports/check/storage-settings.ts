@@ -76,14 +76,16 @@ export const STORAGE_CHECKS: readonly Check<StorageFacts>[] = [
     title: "a replicated Redis that stores nothing on its disk",
     basis: "observed",
     severity: "warning",
-    find: (facts) => redisStoring("nothing", facts).map((id) => about(id, "redis-stores-nothing.text")),
+    find: (facts) =>
+      redisStoring("nothing", facts).map((id) => about(id, "redis-stores-nothing.text")),
   },
   {
     id: "redis-stores-seldom",
     title: "a replicated Redis without `appendonly`",
     basis: "observed",
     severity: "notice",
-    find: (facts) => redisStoring("snapshots", facts).map((id) => about(id, "redis-stores-seldom.text")),
+    find: (facts) =>
+      redisStoring("snapshots", facts).map((id) => about(id, "redis-stores-seldom.text")),
   },
 ];
 
@@ -104,12 +106,19 @@ function redisStoring(what: "nothing" | "snapshots", { primitives, read }: Stora
 
 function lastSetting(text: string, name: string): string | undefined {
   const lines = [...text.matchAll(new RegExp(`^[ \\t]*${name}[ \\t]+(.*)`, "gim"))];
-  return lines.at(-1)?.[1]?.replace(/["'\s]/g, "").toLowerCase();
+  return lines
+    .at(-1)?.[1]
+    ?.replace(/["'\s]/g, "")
+    .toLowerCase();
 }
 
 function about(
   id: string,
-  code: "drbd-no-fencing.text" | "drbd-old-handler.text" | "nfs-fsidd.text" | `redis-stores-${"nothing" | "seldom"}.text`,
+  code:
+    | "drbd-no-fencing.text"
+    | "drbd-old-handler.text"
+    | "nfs-fsidd.text"
+    | `redis-stores-${"nothing" | "seldom"}.text`,
 ): Found {
   return { subject: id, resources: [id], text: say(code, { id }) };
 }

@@ -81,7 +81,10 @@ async function life(): Promise<string> {
   mustApply(more);
   ensure(serves(at(11)) && serves(at(12)), "an address does not answer");
   const moved = apply(more.replace("/var/www/shop", "/srv/shop"));
-  ensure(!moved.ok && /services.yaml:11: .*leave the data of shop behind/.test(moved.out), moved.out);
+  ensure(
+    !moved.ok && /services.yaml:11: .*leave the data of shop behind/.test(moved.out),
+    moved.out,
+  );
   ensure(processes() === before, "a service was restarted");
   const equipment = "pcs stonith config; pcs alert config; pcs resource defaults; pcs property";
   const kept = (): string => must("node1", equipment).replace(/^.*muster-applied.*\n/m, "");
@@ -113,7 +116,10 @@ async function conversion(): Promise<string> {
   try {
     await until("the client writes", () => written().length > 5, 60);
     const before = processes();
-    ensure(!on("node1", "muster check").out.includes("older-example"), "the check sees a difference");
+    ensure(
+      !on("node1", "muster check").out.includes("older-example"),
+      "the check sees a difference",
+    );
     install(["node1"], "/root/services.yaml", FILE);
     must("node1", "muster diff --prune /root/services.yaml");
     mustApply(FILE, "--prune");

@@ -61,7 +61,8 @@ async function powerCut(): Promise<string> {
     const cutS = nowS();
     for (const node of ["node1", "node2"]) lab("kill", node);
     for (const node of ["node3", "node2"]) lab("boot", node);
-    const waits = (): boolean => on("node2", "crm_mon -1").out.includes("Unpromoted: [ node2 node3 ]");
+    const waits = (): boolean =>
+      on("node2", "crm_mon -1").out.includes("Unpromoted: [ node2 node3 ]");
     await until("both replicas run", waits, 120, 1_000);
     await rest("node2");
     ensure(holder() === "", `${holder()} was promoted without the last primary`);

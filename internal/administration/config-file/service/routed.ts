@@ -41,7 +41,10 @@ function replace(document: Document, address: YAMLMap, port: number): void {
   address.set("parameters", document.createNode({ port }, { flow: true }));
   const stickiness = address.getIn(["meta", "resource-stickiness"]);
   address.delete("meta");
-  const meta = { ...LIMITS, ...(stickiness !== undefined && { "resource-stickiness": stickiness }) };
+  const meta = {
+    ...LIMITS,
+    ...(stickiness !== undefined && { "resource-stickiness": stickiness }),
+  };
   address.set("meta", document.createNode(meta, { flow: true }));
 }
 

@@ -39,7 +39,10 @@ interface Present {
 export function expandServices(file: Merged, cib: Element): Result<Merged, Message[]> {
   const { services, ...rest } = file.data;
   if (services === undefined) return ok(file);
-  const present = presentIn(cib, entriesOf(services).map(([name]) => name));
+  const present = presentIn(
+    cib,
+    entriesOf(services).map(([name]) => name),
+  );
   const owners = new Map([...resourcesIn(rest["resources"])].map(({ id }) => [id, "'resources:'"]));
   const files: NamedFile[] = [];
   const errors: Message[] = [];
@@ -94,14 +97,18 @@ export function expand(
   const words = new Map(entriesOf(entry).map(([word, value]) => [word, [value].flat().join(",")]));
   const mistake = mistakeIn(kind, words);
   if (mistake !== null) return err(mistake);
-  const first = build(kind, words, cib);
+  // Only to recognize the service, which may have more nodes than the cluster has left.
+  const first = build(kind, new Map([["nodes", "node1,node2,node3"], ...words]), cib);
   if (!first.ok) return first;
   const service = recognize(name, partsIn(first.value.data["resources"]), present);
   const parts = service ? partsOf(all, service) : [];
   // A service that exists keeps its nodes, also after the cluster has grown.
   const nodes = words.has("nodes") ? [] : nodesOf(all, parts);
-  const built =
-    nodes.length > 0 ? build(kind, new Map([...words, ["nodes", nodes.join()]]), cib) : first;
+  const built = build(
+    kind,
+    nodes.length > 0 ? new Map([...words, ["nodes", nodes.join()]]) : words,
+    cib,
+  );
   if (!built.ok) return built;
   const example = built.value.data;
   const wanted = partsIn(example["resources"]);

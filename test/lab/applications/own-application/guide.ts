@@ -25,6 +25,8 @@ export function commandsOf(section: string): string[] {
 
 /** The command that prints the long form of a section's service, whose words have no lists. */
 export function exampleOf(section: string): string {
-  const words = commandsOf(section).at(-2)!.matchAll(/ {4}([\w-]+): ([^\\]+)/g);
+  const words = commandsOf(section)
+    .at(-2)!
+    .matchAll(/ {4}([\w-]+): ([^\\]+)/g);
   return `muster example service ${[...words].map(([, word, value]) => `${word}=${value}`).join(" ")}`;
 }

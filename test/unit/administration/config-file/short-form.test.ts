@@ -151,7 +151,10 @@ test("another server for Redis is refused, since it would start empty", async ()
 test.each(["../../README", "install", "own-application", "redis"])(
   "each file of %s.md is applied",
   async (guide) => {
-    const page = readFileSync(join(import.meta.dir, `../../../../packaging/docs/${guide}.md`), "utf8");
+    const page = readFileSync(
+      join(import.meta.dir, `../../../../packaging/docs/${guide}.md`),
+      "utf8",
+    );
     const files = [...page.matchAll(/```yaml\n(\w.*?)```/gs)].map(([, text]) => text!);
     expect(files).not.toEqual([]);
     for (const file of files) expect(await changesOf(await clusterWith(file), file)).toEqual([]);
@@ -200,10 +203,10 @@ describe("the guide's file", () => {
     ["kind: postgresql", "kind: redis\n    server: keydb", /f:15: .*'redis' or 'valkey'/],
     ["kind: postgresql", "type: postgresql", /f:14: .*type/],
     ["services:", "service:", /f:1: .*did you mean 'services'/],
-    ["    directory:", "    directories:", /f:11: .*did you mean 'directory'/],
+    ["    directory:", "    directories:", /f:11: .*unknown key; use .* directory,/],
     ["    directory: /var/www/shop\n", "", /f:\d+: .*directory: /],
     ["    unit: haproxy", "    unit=haproxy", /f:3: /],
-    ["    check:", "    health-check:", /f:6: .*'check'/],
+    ["    check:", "    health-check:", /f:6: .*unknown key; use .* check,/],
     ["/var/www/shop", "/srv/shop", /f:11: .*leave the data of shop behind/],
     ["nas.example.com", "other.example.com", /f:10: .*leave the data/],
     [

@@ -54,7 +54,9 @@ test.each([
   ["", 'include /etc/off.conf\n appendonly "yes"\r'],
   ["", 'save ""\ninclude /etc/valkey/conf.d/*.conf'],
 ])("finds '%s' in Redis's settings %j", async (kind, text) => {
-  const cib = await runningCluster("services: {a: {kind: redis, server: valkey, address: 10.0.0.8}}");
+  const cib = await runningCluster(
+    "services: {a: {kind: redis, server: valkey, address: 10.0.0.8}}",
+  );
   const { primitives } = clusterOf({ cib, conf: null, options: TIME });
   const files = [
     { path: "/etc/valkey/valkey.conf", text },
