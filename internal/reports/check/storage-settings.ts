@@ -104,8 +104,8 @@ function redisStoring(what: "nothing" | "snapshots", { primitives, read }: Stora
   });
 }
 
-function lastSetting(text: string, name: string): string | undefined {
-  const lines = [...text.matchAll(new RegExp(`^[ \\t]*${name}[ \\t]+(.*)`, "gim"))];
+function lastSetting(conf: string, name: string): string | undefined {
+  const lines = [...conf.matchAll(new RegExp(`^[ \\t]*${name}[ \\t]+(.*)`, "gim"))];
   return lines
     .at(-1)?.[1]
     ?.replace(/["'\s]/g, "")
