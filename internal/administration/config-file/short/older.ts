@@ -7,6 +7,11 @@ import { expand, presentIn } from "./expand.ts";
 import { type Part, partsIn, partsOf, tagsOf } from "./parts.ts";
 import { guesses } from "./read-back.ts";
 
+interface Lack {
+  id: string;
+  setting: string;
+}
+
 /** `cib` must have the newest schema. A value that differs, or one more, is the user's own choice. */
 export function olderExamples(cib: Element): OlderExample[] {
   const present = presentIn(cib, []);
@@ -14,13 +19,16 @@ export function olderExamples(cib: Element): OlderExample[] {
     const { name } = service;
     const parts = partsOf(present.all, service);
     if (!looksLikeExample(present.all, parts)) return [];
-    const fits = guesses(present.all, parts).flatMap((words) => {
+    let best: { words: Mapping; lacks: Lack[] } | undefined;
+    for (const words of guesses(present.all, parts)) {
       const made = expand(name, words, present, new Map());
       const wanted = made.ok ? partsIn(made.value.data["resources"]) : [];
-      return shapeOf(wanted) === shapeOf(parts) ? { words, lacks: lacking(wanted, parts) } : [];
-    });
-    const [best] = fits.sort((a, b) => a.lacks.length - b.lacks.length);
-    if (best === undefined || best.lacks.length === 0) return [];
+      if (shapeOf(wanted) !== shapeOf(parts)) continue;
+      const lacks = lacking(wanted, parts);
+      if (lacks.length === 0) return [];
+      if (best === undefined || lacks.length < best.lacks.length) best = { words, lacks };
+    }
+    if (best === undefined) return [];
     const { kind = "service", ...words } = best.words;
     const pairs = entriesOf(words).map(([word, value]) => `${word}=${[value as Data].flat()}`);
     return {
@@ -50,7 +58,7 @@ function shapeOf(parts: readonly Part[]): string {
     .join();
 }
 
-function lacking(wanted: Part[], parts: Part[]): { id: string; setting: string }[] {
+function lacking(wanted: Part[], parts: Part[]): Lack[] {
   return wanted.flatMap((part) => {
     const own = parts.find(({ id }) => id === part.id)!;
     return (["parameters", "meta"] as const).flatMap((set) =>
