@@ -21,13 +21,13 @@ const NAME_PRIMARY = stepsOf(GUIDE).at(-1)!.command;
 const LAST_MOMENT_S = 1;
 
 async function life(server: Server): Promise<string> {
-  await followGuide(server, NAME_PRIMARY);
-  ensure(holder() === "node2", `the first primary is ${holder()}, and not the named one`);
+  await followGuide(server, NAME_PRIMARY.replace("node2", "node3"));
+  ensure(holder() === "node3", `the first primary is ${holder()}, and not the named one`);
   using writer = new Writer();
   await writer.served();
   must("node1", "muster check");
-  // node2 has the score of a primary that has been restarted.
-  for (const node of ["node3", "node1"]) {
+  // node3 has the score of a primary that has been restarted.
+  for (const node of ["node2", "node1"]) {
     must("node1", `muster move redis ${node} --yes`);
     await rest("node1");
     await writer.served();
@@ -51,6 +51,7 @@ async function life(server: Server): Promise<string> {
 /** One replica is off for a while. Then all lose power, and the last primary returns last, or never. */
 async function powerCut(): Promise<string> {
   await followGuide("redis", NAME_PRIMARY.replace("node2", "node1"));
+  ensure(holder() === "node1", `the first primary is ${holder()}, and not the named one`);
   using writer = new Writer();
   lab("reboots", "off");
   const cut = async (): Promise<number> => {
