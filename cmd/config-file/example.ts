@@ -41,10 +41,9 @@ export const main = ownCommand({
   forms: {
     "": form({
       args: "[NAME] [KEY=VALUE...]",
-      about: `Prints a commented file for 'muster apply', with this cluster's nodes and your values. Every example
-takes address=ADDRESS[/LENGTH][@INTERFACE][,...], nodes=NODE,... and prefix=NAME. A prefix is put before each id, so
-that a further service does not replace an earlier one. For a cloud or a rented server, every example
-also takes balancer-port=PORT[,...] and provider=PROGRAM; see 'muster help clouds'.
+      about: `Prints the long form of a service for 'muster apply'. Every example takes
+address=ADDRESS[/LENGTH][@INTERFACE][,...], nodes=NODE,... and prefix=NAME, which is put before each id.
+In a cloud, it also takes balancer-port=PORT[,...] and provider=PROGRAM; see 'muster help clouds'.
 
 The examples, with their further keys and defaults:
 
