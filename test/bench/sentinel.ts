@@ -31,7 +31,8 @@ interface Stack {
 
 const ADDRESSES = NODES.map((_, at) => `${NET}.0.1${at + 1}`);
 const SENTINEL = "redis-cli -p 26379 sentinel";
-const SENTINEL_CONF = `dir /var/lib/redis
+const SENTINEL_CONF = `protected-mode no
+dir /var/lib/redis
 sentinel monitor main ${ADDRESSES[0]} 6379 2
 sentinel auth-pass main ${PASSWORD}
 sentinel down-after-milliseconds main 5000
@@ -71,7 +72,7 @@ const STACKS: Record<string, Stack> = {
     recover() {
       const isReady = (node: string): boolean =>
         on(node, `${SENTINEL} ckquorum main`).out.startsWith("OK 3") &&
-        on(node, `${SENTINEL} replicas main`).out.match(/^slave$/gm)?.length === 2;
+        on(node, `${SENTINEL} replicas main`).out.match(/^flags\nslave$/gm)?.length === 2;
       return until("the Sentinels know each other", () => NODES.every(isReady), 120, 1_000);
     },
   },
@@ -110,7 +111,7 @@ async function measure(name: string, stack: Stack): Promise<string[]> {
       outages.push(writer.outageS(sinceS));
       lost += writer.lost(stack.primary(), sinceS - 2);
     }
-    console.error(`${name}, ${fault}: ${outages.map((each) => each.toFixed(1)).join(" ")}`);
+    console.error(`${name}, ${fault}: ${outages.map((each) => each.toFixed(1)).join(" ")} s, ${lost} lost`);
     cells.push(`${median(outages).toFixed(1)} s, ${lost} lost`);
   }
   return cells;
