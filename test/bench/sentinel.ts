@@ -111,7 +111,9 @@ async function measure(name: string, stack: Stack): Promise<string[]> {
       outages.push(writer.outageS(sinceS));
       lost += writer.lost(stack.primary(), sinceS - 2);
     }
-    console.error(`${name}, ${fault}: ${outages.map((each) => each.toFixed(1)).join(" ")} s, ${lost} lost`);
+    console.error(
+      `${name}, ${fault}: ${outages.map((each) => each.toFixed(1)).join(" ")} s, ${lost} lost`,
+    );
     cells.push(`${median(outages).toFixed(1)} s, ${lost} lost`);
   }
   return cells;
