@@ -21,6 +21,8 @@ export interface Service {
   isStateless?: true;
   /** The only clusters that run it, to spare the processors. No release up to 0.7.0 has its example. */
   clusters?: string[];
+  /** Its agent does not show whether a replica is in sync. */
+  hidesSync?: true;
   /** The time between two answers of a healthy service. */
   everyS: number;
   /** What the guide asks for before `muster apply`, apart from that in services/root.sh. */
@@ -108,6 +110,7 @@ export const SERVICES: Service[] = [
     host: 103,
     port: 6379,
     clusters: ["three", "pair"],
+    hidesSync: true,
     everyS: 0.2,
     signal: (name) => `kill -${name} $(cat /run/redis/redis-server.pid)`,
     stored: "REDISCLI_AUTH=lab redis-cli -e smembers written",

@@ -20,8 +20,8 @@ function lacksOf(world: World, status: Overview | undefined): string[] {
     const { state, managed, copies } =
       status.services.find(({ name }) => name === service.id) ?? {};
     const wanted = world.nodesOf(service).length;
-    const hasCopies =
-      !copies || (copies.running >= wanted && (copies.inSync ?? wanted) >= wanted - 1);
+    const inSync = service.hidesSync ? wanted : (copies?.inSync ?? wanted);
+    const hasCopies = !copies || (copies.running >= wanted && inSync >= wanted - 1);
     return state !== "running" || !managed || !hasCopies || !isServed(service, 2);
   });
   const work = status.job ?? status.rolling;
