@@ -16,6 +16,7 @@ export {
 } from "./data-folders.ts";
 export type { SingleFailure } from "./failures.ts";
 export { BOOT_PATHS, bootRivals, type Need, needKey } from "./needs.ts";
+export { type OlderExample, withOlderExamples } from "./older-examples.ts";
 export { dependentResources, type NodePlan, planFor, type Validation } from "./plan.ts";
 export { gist } from "./refusals.ts";
 export {

@@ -19,6 +19,7 @@ import {
   type Part,
   partsIn,
   partsOf,
+  serverOf,
   unitsIn,
 } from "./parts.ts";
 
@@ -38,9 +39,10 @@ interface Present {
 export function expandServices(file: Merged, cib: Element): Result<Merged, Message[]> {
   const { services, ...rest } = file.data;
   if (services === undefined) return ok(file);
-  const { data: all } = readConfiguration(cib, { withState: false, isSecret: () => false });
-  const named = entriesOf(services).map(([name]) => name);
-  const present = { cib, all, services: servicesOf(cib), named };
+  const present = presentIn(
+    cib,
+    entriesOf(services).map(([name]) => name),
+  );
   const owners = new Map([...resourcesIn(rest["resources"])].map(({ id }) => [id, "'resources:'"]));
   const files: NamedFile[] = [];
   const errors: Message[] = [];
@@ -74,13 +76,18 @@ export function expandServices(file: Merged, cib: Element): Result<Merged, Messa
   return merged.ok ? ok({ ...merged.value, fileOf: file.fileOf }) : merged;
 }
 
+export function presentIn(cib: Element, named: string[]): Present {
+  const { data: all } = readConfiguration(cib, { withState: false, isSecret: () => false });
+  return { cib, all, services: servicesOf(cib), named };
+}
+
 function wordOf(part: Part | undefined): string | undefined {
   const words = { [ADDRESS]: "address", [MOUNT]: "directory", [DRBD]: "drbd" };
   return part?.type.startsWith("systemd:") ? "unit" : words[part?.type ?? ""];
 }
 
 /** `owners` has, by id, the part of the file that has a resource. */
-function expand(
+export function expand(
   name: string,
   { kind: given = "service", ...entry }: Mapping,
   present: Present,
@@ -90,14 +97,18 @@ function expand(
   const words = new Map(entriesOf(entry).map(([word, value]) => [word, [value].flat().join(",")]));
   const mistake = mistakeIn(kind, words);
   if (mistake !== null) return err(mistake);
-  const first = build(kind, words, cib);
+  // Only to recognize the service, which may have more nodes than the cluster has left.
+  const first = build(kind, new Map([["nodes", "node1,node2,node3"], ...words]), cib);
   if (!first.ok) return first;
   const service = recognize(name, partsIn(first.value.data["resources"]), present);
   const parts = service ? partsOf(all, service) : [];
   // A service that exists keeps its nodes, also after the cluster has grown.
   const nodes = words.has("nodes") ? [] : nodesOf(all, parts);
-  const built =
-    nodes.length > 0 ? build(kind, new Map([...words, ["nodes", nodes.join()]]), cib) : first;
+  const built = build(
+    kind,
+    nodes.length > 0 ? new Map([...words, ["nodes", nodes.join()]]) : words,
+    cib,
+  );
   if (!built.ok) return built;
   const example = built.value.data;
   const wanted = partsIn(example["resources"]);
@@ -134,6 +145,11 @@ export function mistakeIn(kind: Kind, words: ReadonlyMap<string, string>): Mista
     ];
   if (kind === "service" && !words.has("data"))
     return ["needs 'data:' with none, nfs, disk or drbd; see 'muster help own-application'"];
+  if (["postgresql", "haproxy"].includes(kind) && words.has("nodes"))
+    return [
+      `a service of the kind '${kind}' runs on all nodes; keep it off one by a location under 'constraints:'`,
+      "nodes",
+    ];
   if (kind === "nfs" && !words.has("clients"))
     return ["needs 'clients:' with the network that may mount the share"];
   return kind === "service" || words.has("address") || words.has("balancer-port")
@@ -192,7 +208,7 @@ function recognize(
 
 function programsIn(parts: readonly Part[]): string[] {
   const isProgram = (type: string): boolean =>
-    /^systemd:|:(postgresql|galera|nfsserver)$/.test(type);
+    /^systemd:|:(postgresql|galera|redis|nfsserver)$/.test(type);
   return parts.map(({ type }) => type.replace(/\.service$/, "")).filter(isProgram);
 }
 
@@ -214,6 +230,11 @@ function whyNotChanged(name: string, wanted: Part[], parts: Part[]): Mistake | n
     return [
       `the cluster has a service '${name}' of another kind; give this one another name`,
       "kind",
+    ];
+  if (serverOf(wanted) !== serverOf(parts))
+    return [
+      `the other server would start without the data of ${name}. Add it as a further service, copy the data, and then remove this one`,
+      "server",
     ];
   if (storageOf(wanted) === storageOf(parts)) return null;
   const foldersOf = (all: Part[]): string =>
