@@ -35,30 +35,34 @@ export function routed(text: string, { addresses, ports, provider }: Wishes): Re
   return ok(printExample(document));
 }
 
-/** A port has no network to follow, and nobody can ask whether a lost node still has it. */
+function metaOf(address: YAMLMap, ...names: string[]): object {
+  const present = names.filter((name) => address.hasIn(["meta", name]));
+  return Object.fromEntries(present.map((name) => [name, address.getIn(["meta", name])]));
+}
+
+/** A port has no network to follow. Before a service without data, two open ports do no harm, so it moves as early as an address. */
 function replace(document: Document, address: YAMLMap, port: number): void {
   address.set("agent", PORT_AGENT);
   address.set("parameters", document.createNode({ port }, { flow: true }));
-  const stickiness = address.getIn(["meta", "resource-stickiness"]);
+  const meta = { ...LIMITS, ...metaOf(address, "resource-stickiness", "requires") };
   address.delete("meta");
-  const meta = {
-    ...LIMITS,
-    ...(stickiness !== undefined && { "resource-stickiness": stickiness }),
-  };
   address.set("meta", document.createNode(meta, { flow: true }));
 }
 
-/** It follows the address, and has no influence on where that runs. */
+/** It follows the address, and has no influence on where that runs. If it waited for a fencing, so would the address. */
 function addBeside(
   document: Document,
-  { key }: Pair<Scalar, YAMLMap>,
+  { key, value }: Pair<Scalar, YAMLMap>,
   suffix: string,
   agent: string,
   parameters: object,
 ): void {
   const [address, id] = [String(key.value), `${key.value}-${suffix}`];
-  const inline = (value: object): unknown => document.createNode(value, { flow: true });
-  const meta = inline({ "failure-timeout": LIMITS["failure-timeout"] });
+  const inline = (data: object): unknown => document.createNode(data, { flow: true });
+  const meta = inline({
+    "failure-timeout": LIMITS["failure-timeout"],
+    ...metaOf(value!, "requires"),
+  });
   document.setIn(
     ["resources", id],
     document.createNode({ agent, parameters: inline(parameters), meta }),

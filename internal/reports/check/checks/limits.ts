@@ -18,6 +18,9 @@ import { unitsOf } from "../units.ts";
 /** The cluster waits for the first run of a monitor that is postponed by up to the longer time. */
 const START_DELAY_MS = { harmless: 30_000, awaited: 300_000 };
 
+/** They only tell a balancer or a provider where a service is. */
+const HARMLESS_TWICE = ["ocf:muster:balancer-port", "ocf:muster:provider-address"];
+
 export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "starts-without-fencing",
@@ -29,9 +32,10 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
       each(
         cluster,
         (id) => say("starts-without-fencing.text", { id }),
-        ({ resource }) =>
+        ({ resource, agent }) =>
           cluster.working.config.fencingEnabled &&
           !resource.needsFencing &&
+          !HARMLESS_TWICE.includes(agent) &&
           !resource.fenceDevice &&
           !resource.isConnection &&
           !resource.top().isClone &&

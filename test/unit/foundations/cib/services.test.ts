@@ -127,3 +127,18 @@ test.each([
   const cib = await runningCluster(serviceFile(`unit=shop ${words}`));
   expect(servicesOf(cib).map(line)).toEqual([expected]);
 });
+
+test.each(["balancer-port=62000", "address=10.0.0.8 balancer-port=62000 provider=/bin/tell"])(
+  "with %s, no part of the address waits for a fencing unless the service has data",
+  (words) => {
+    const early = (data: string) => {
+      const { resources } = Bun.YAML.parse(serviceFile(`unit=shop ${data} ${words}`)) as never;
+      const parts = Object.entries<{ meta: { requires?: string } }>(resources);
+      return new Set(
+        parts.flatMap(([id, { meta }]) => (id.includes("address") ? [meta.requires] : [])),
+      );
+    };
+    expect(early("data=none")).toEqual(new Set(["quorum"]));
+    expect(early(`data=nfs device=nas:/shop ${DATA}`).has("quorum")).toBe(false);
+  },
+);
