@@ -37,7 +37,9 @@ export async function build(world: World, started: DisposableStack): Promise<voi
   for (const node of machines)
     await within(30, async () => (await world.run(node, "</dev/tcp/127.0.0.1/2224")).code === 0);
   if (cluster.spare) await world.powerOff(cluster.spare);
-  const members = cluster.members.map(withAddresses).join(" ");
+  const members = cluster.members
+    .map((node) => (cluster.hasOwnRing ? `${node}=10.77.1.1${node.at(-1)}` : withAddresses(node)))
+    .join(" ");
   await world.must("node1", `echo lab | muster init ${members} ${cluster.init} --yes`);
   // The machines see the load of the host.
   await world.must("node1", "pcs property set load-threshold=0%");

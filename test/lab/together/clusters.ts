@@ -14,6 +14,8 @@ export interface Cluster {
   spare?: string;
   /** A machine with haproxy that has the services' addresses, and asks the nodes which of them serves. */
   balancer?: string;
+  /** The ring uses only the second network, and the clients and the names only the first. */
+  hasOwnRing?: true;
   /** Its only events, if the others would show nothing new. */
   only?: string[];
   /** The options of `muster init`. */
@@ -76,6 +78,13 @@ export const CLUSTERS: Cluster[] = [
     switchesOff: true,
   },
   { name: "patient", members: THREE, init: `--pause 30 ${BY_WATCHDOG}`, only: ["named-pause"] },
+  {
+    name: "own-ring",
+    members: THREE,
+    init: BY_WATCHDOG,
+    hasOwnRing: true,
+    only: ["node-lost-refused-without-cable"],
+  },
   { name: "stateless", members: TWO, init: "--stateless", isStateless: true },
 ];
 

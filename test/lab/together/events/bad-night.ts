@@ -26,6 +26,17 @@ async function goOnAsAdvised(world: World, node: string): Promise<void> {
   if (line !== undefined) await world.order(agreed(line), { node, isDone: serves });
 }
 
+async function goOnInVain(world: World): Promise<void> {
+  const { members } = world.cluster;
+  await sleepS(12);
+  for (const node of members) {
+    if ((await world.status(node))?.quorate !== false) continue;
+    const line = `muster node lost ${members.filter((other) => other !== node).join(" ")} --yes`;
+    const code = await world.order(line, { node, mayFail: true });
+    ensure(code !== 0, `'${line}' went on, although those nodes run`);
+  }
+}
+
 /** The machine dies, and will return with nothing of the cluster's files. */
 async function reinstall(world: World, node: string): Promise<void> {
   await world.type(node, "systemctl -q disable corosync pacemaker");
@@ -116,19 +127,27 @@ export const BAD_NIGHT_EVENTS: Event[] = [
     fits: ({ switchesOff, isStateless }) => !switchesOff && !isStateless,
     harm: "isolates",
     outageS: FAILOVER_S,
-    async begin(world, { node }) {
-      const { members } = world.cluster;
-      await world.type(node, CLOSE_RING);
-      await sleepS(15);
-      for (const each of members) {
-        if ((await world.status(each))?.quorate !== false) continue;
-        const others = members.filter((other) => other !== each).join(" ");
-        const line = `muster node lost ${others} --yes`;
-        const code = await world.order(line, { node: each, mayFail: true });
-        ensure(code !== 0, `'${line}' went on, although those nodes run`);
-      }
-    },
+    begin: (world, { node }) => world.type(node, CLOSE_RING).then(() => goOnInVain(world)),
     end: (world, { node }) => world.type(node, OPEN_RING),
+  },
+  {
+    // The same with the ring's cable. haproxy is stopped, because its address would move at once, and show the others.
+    name: "node-lost-refused-without-cable",
+    targets: MEMBERS,
+    fits: ({ hasOwnRing }) => hasOwnRing === true,
+    harm: "isolates",
+    stopsServices: true,
+    outageS: FAILOVER_S,
+    lastsS: 45,
+    async begin(world, { node }) {
+      await world.order("muster stop haproxy --yes", { node });
+      await world.lab("cut", node, "1");
+      await goOnInVain(world);
+    },
+    async end(world, { node }) {
+      await world.lab("heal", node, "1");
+      await world.order("muster start haproxy --yes", { node: world.desk(node) });
+    },
   },
   {
     // The same with the steps of pcs, when the other members are really dead.
