@@ -87,10 +87,9 @@ export async function restoreSbd(
       return { ...target, watchdog, devices };
     }),
   );
-  const isThereNow =
+  const validateWatchdog =
     entry.name === WITH_ENGINE || !nodes.every(({ watchdog }) => appearsAtStart(watchdog, saved));
-  // The cluster has chosen this kind of watchdog already, also if it is one that pcs would not choose.
-  await checkNodes(context, nodes, { validateWatchdog: isThereNow && "exists", forced: false });
+  await checkNodes(context, nodes, { validateWatchdog, forced: false });
   await distributeConfig(context, nodes, saved);
   if (entry.name === WITH_WATCHER) await enableService(context, nodes);
 }

@@ -41,7 +41,7 @@ export function checkDeviceList({ name, devices }: Pick<SbdNode, "name" | "devic
 export async function checkNodes(
   context: PcsContext,
   nodes: readonly SbdNode[],
-  { validateWatchdog, forced }: { validateWatchdog: boolean | "exists"; forced: boolean },
+  { validateWatchdog, forced }: { validateWatchdog: boolean; forced: boolean },
 ): Promise<Timeouts | null> {
   if (!validateWatchdog) context.report.warning("Not validating the watchdog");
   context.report.info("Running SBD pre-enabling checks...");
@@ -58,7 +58,7 @@ export async function checkNodes(
     const checked = answer.ok ? parse<Checked>(answer.body) : null;
     if (!answer.ok) return context.report.error(explainFailure(name, answer));
     if (checked === null) return context.report.error(`${name}: Invalid format of response`);
-    const reports = nodeReports(name, checked, forced, validateWatchdog === "exists");
+    const reports = nodeReports(name, checked, forced);
     context.report.all(reports);
     if (reports.length === 0) context.report.info(`${name}: SBD pre-enabling checks done`);
     const told = (checked.device_list ?? []).flatMap(({ dump }) => dump ?? []);
@@ -84,13 +84,12 @@ function nodeReports(
   name: string,
   { sbd, watchdog, device_list }: Checked,
   forced: boolean,
-  takesAnyWatchdog: boolean,
 ): Report[] {
   const reports: Report[] = [];
   if (sbd?.installed !== true) reports.push(error(`SBD is not installed on node '${name}'`));
   if (watchdog?.exist === false)
     reports.push(error(`Watchdog '${watchdog.path}' does not exist on node '${name}'`));
-  else if (watchdog?.is_supported === false && !takesAnyWatchdog)
+  else if (watchdog?.is_supported === false)
     reports.push(
       error(
         `${name}: Watchdog '${watchdog.path}' is not supported (it may be a software watchdog)`,

@@ -29,7 +29,8 @@ const checkSbd = new Route(form, {
     // Ours, as is `dump`: the original's pcs ignores them.
     answer["status"] = (await world.run(["sbd", "status", "--json"])).stdout.trim();
     if (watchdog !== "") {
-      const device = await is(watchdog, "-c");
+      // A named pipe leads to a simulated watchdog, which `muster init` takes too.
+      const device = (await is(watchdog, "-c")) || (await is(watchdog, "-p"));
       answer["watchdog"] = {
         path: watchdog,
         exist: await is(watchdog, "-e"),

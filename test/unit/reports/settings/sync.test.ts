@@ -311,12 +311,14 @@ async function writeWith(fault: string, calls: string, nth: number) {
 }
 
 const STEPS = ["fsync", "rename,renameat,renameat2"];
+/** A receiver that never answers, as without a build, would otherwise be asked for ever. */
+const MOST_CALLS = 200;
 
 test.skipIf(!hasStrace).each(STEPS)(
   "a node that is killed at any %s has whole files, and can go on or back",
   async (calls) => {
     let nth = 1;
-    for (; ; nth++) {
+    for (; nth < MOST_CALLS; nth++) {
       const { one, two, said } = await writeWith("signal=KILL", calls, nth);
       if (said !== "") break;
       const [old, fresh]: Tree[] = [BEFORE, one.tree()];
@@ -328,7 +330,7 @@ test.skipIf(!hasStrace).each(STEPS)(
       await two.ask({ step: nth % 2 === 0 ? "keep" : "put-back" });
       expect(two.tree()).toEqual(nth % 2 === 0 ? fresh! : old!);
     }
-    expect(nth).toBeGreaterThan(10);
+    expect(nth).toBeWithin(11, MOST_CALLS);
   },
   600_000,
 );
@@ -337,12 +339,12 @@ test.skipIf(!hasStrace).each(STEPS)(
   "a disk that is full at any %s leaves all files as they were",
   async (calls) => {
     let nth = 1;
-    for (; ; nth++) {
+    for (; nth < MOST_CALLS; nth++) {
       const { two, said } = await writeWith("error=ENOSPC", calls, nth);
       if (said.startsWith('{"ok":true')) break;
       expect([said, two.tree()]).toEqual(['{"ok":false,"error":"its disk is full"}', BEFORE]);
     }
-    expect(nth).toBeGreaterThan(10);
+    expect(nth).toBeWithin(11, MOST_CALLS);
   },
   600_000,
 );
