@@ -16,10 +16,11 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "redis-stores-nothing.text": "{id} 不在磁盘上保存任何数据",
   "redis-stores-nothing.effect": "所有节点停止或断电后，它会以空数据启动，其副本也随之清空。",
   "redis-stores-nothing.next":
-    "请按 'muster help redis' 的说明开启 appendonly。如果它只是缓存，请确认此发现。",
+    "请先在每个节点上运行 'redis-cli config set appendonly yes'，然后再把该设置写入配置文件；只改文件会使它以空数据启动。如果它只是缓存，请确认此发现。",
   "redis-stores-seldom.text": "{id} 只在磁盘上保存快照",
   "redis-stores-seldom.effect": "所有节点断电时，上次快照之后的写入会丢失，默认最多一小时。",
-  "redis-stores-seldom.next": "请按 'muster help redis' 的说明开启 appendonly。",
+  "redis-stores-seldom.next":
+    "请先在每个节点上运行 'redis-cli config set appendonly yes'，然后再把该设置写入配置文件；只改文件会使它以空数据启动。",
   "commits-wait.text": "{subject} 不接受写入，因为没有已连接的备库",
   "commits-wait.next":
     "只要有一个备库开始复制，写入就会继续。请检查是否有备库在运行，以及它能否连接主库的端口。如果设置了 synchronous=when-possible，所有失联节点都被隔离后，写入也会继续。",

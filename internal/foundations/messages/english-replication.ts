@@ -19,11 +19,12 @@ export const ENGLISH_REPLICATION = {
   "redis-stores-nothing.effect":
     "After a stop or a power cut of all nodes, it starts empty, and its replicas follow.",
   "redis-stores-nothing.next":
-    "Turn appendonly on, as 'muster help redis' shows. If it is only a cache, acknowledge the finding.",
+    "Run 'redis-cli config set appendonly yes' on each node, and only then add that setting to its file; the file alone would start it empty. If it is only a cache, acknowledge the finding.",
   "redis-stores-seldom.text": "{id} stores only snapshots on its disk",
   "redis-stores-seldom.effect":
     "A power cut of all nodes loses the writes since the last one, by default those of up to an hour.",
-  "redis-stores-seldom.next": "Turn appendonly on, as 'muster help redis' shows.",
+  "redis-stores-seldom.next":
+    "Run 'redis-cli config set appendonly yes' on each node, and only then add that setting to its file; the file alone would start it empty.",
   "commits-wait.text": "{subject} takes no writes, because no standby is connected",
   "commits-wait.next":
     "Writes go on as soon as one standby replicates. Check that a standby runs, and that it reaches the primary's port. With synchronous=when-possible, they also go on once every lost node has been fenced.",

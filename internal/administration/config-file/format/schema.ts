@@ -306,9 +306,11 @@ const ShortService = entry({
   ...Object.fromEntries(
     Object.entries(WORDS).map(([word, [form, about]]) => [
       word,
-      (takesList(word as Word) ? z.union([Text.min(1), Names]) : Text.min(1)).describe(
-        `${about}: ${form}`,
-      ),
+      (takesList(word as Word) ? z.union([Text.min(1), Names]) : Text.min(1)).meta({
+        description: `${about}: ${form}`,
+        // Only for editors, since the example has a better message.
+        ...(word === "data" && { enum: form.split("|") }),
+      }),
     ]),
   ),
 }).partial();

@@ -49,7 +49,10 @@ function replace(document: Document, address: YAMLMap, port: number): void {
   address.set("meta", document.createNode(meta, { flow: true }));
 }
 
-/** It follows the address, and has no influence on where that runs. If it waited for a fencing, so would the address. */
+/**
+ * It follows the address, and has no influence on where that runs. A port moves as early as its address. A provider is
+ * told only after the fencing, since in a split the loser's order could be the last, and so the address waits too.
+ */
 function addBeside(
   document: Document,
   { key, value }: Pair<Scalar, YAMLMap>,
@@ -61,7 +64,7 @@ function addBeside(
   const inline = (data: object): unknown => document.createNode(data, { flow: true });
   const meta = inline({
     "failure-timeout": LIMITS["failure-timeout"],
-    ...metaOf(value!, "requires"),
+    ...(agent === PORT_AGENT && metaOf(value!, "requires")),
   });
   document.setIn(
     ["resources", id],

@@ -30,7 +30,7 @@ export const DATA: Readonly<
 export const DATA_WORDS = ["directory", "device", "fstype", "drbd"];
 
 /** Storage with several folders is mounted below this one. */
-const MOUNTS = "/srv/muster";
+export const MOUNTS = "/srv/muster";
 
 const WAITS_FOR_SERVER = block(
   "operations",

@@ -3,12 +3,21 @@ import { err, ok, type Result } from "../../../foundations/base/mod.ts";
 import { type Service, servicesOf } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { readConfiguration } from "../export.ts";
-import { entriesOf, fingerprint, type Mapping, type Path } from "../format/data.ts";
+import { entriesOf, type Mapping, type Path } from "../format/data.ts";
 import { loadFile, type Message } from "../format/load.ts";
 import { type Merged, mergeFiles, type NamedFile } from "../format/merge.ts";
 import { resourcesIn } from "../mapping/resources.ts";
 import { exampleFor, siteOf, wordsOf } from "../service/catalog.ts";
 import { KINDS, type Kind } from "../service/words.ts";
+import {
+  keepDatabaseSettings,
+  keepMountPoint,
+  type Mistake,
+  programsIn,
+  serversOf,
+  storageOf,
+  whyNotChanged,
+} from "./existing.ts";
 import { idsFor, renamed } from "./ids.ts";
 import {
   ADDRESS,
@@ -19,12 +28,8 @@ import {
   type Part,
   partsIn,
   partsOf,
-  serverOf,
   unitsIn,
 } from "./parts.ts";
-
-/** What is wrong with one word of a service, or without a word with the service as a whole. */
-type Mistake = [message: string, word?: string | undefined];
 
 interface Present {
   cib: Element;
@@ -111,8 +116,11 @@ export function expand(
   );
   if (!built.ok) return built;
   const example = built.value.data;
+  keepMountPoint(example, parts);
   const wanted = partsIn(example["resources"]);
-  const refusal = service && whyNotChanged(service.name, wanted, parts);
+  const refusal = service
+    ? whyNotChanged(service.name, wanted, parts)
+    : claimServers(name, example, present, owners);
   if (refusal) return err(refusal);
   const lead = KINDS[kind] ?? unitsIn(wanted)[0]!.id;
   const ids = idsFor(example, { name, lead }, { all, parts });
@@ -127,8 +135,32 @@ export function expand(
     owners.set(id, `the service ${name}`);
   }
   const data = renamed(example, ids, lead);
-  keepCommits(data, parts);
+  keepDatabaseSettings(data, parts);
   return ok({ data, warnings: service ? [] : built.value.warnings });
+}
+
+/** The short form has no word for a port or a data folder, so a second database would drive the server of the first. */
+function claimServers(
+  name: string,
+  example: Mapping,
+  { cib, all, services }: Present,
+  owners: Map<string, string>,
+): Mistake | null {
+  const serversIn = (file: Mapping, parts: Part[]): string[] => {
+    const nodes = nodesOf(file, parts);
+    return serversOf(parts, nodes.length > 0 ? nodes : siteOf(cib).nodes);
+  };
+  for (const server of serversIn(example, partsIn(example["resources"]))) {
+    const running = services.find((each) => serversIn(all, partsOf(all, each)).includes(server));
+    const other = owners.get(server) ?? (running && `the service ${running.name}`);
+    if (other !== undefined)
+      return [
+        `would use the same server and data as ${other}. For a second one, give the long form of 'muster example' its own port and data`,
+        "kind",
+      ];
+    owners.set(server, `the service ${name}`);
+  }
+  return null;
 }
 
 /** In the file, a word that an example would fill with a sample is missing. */
@@ -204,57 +236,4 @@ function recognize(
   };
   const others = services.filter((each) => !named.includes(each.name));
   return services.find((each) => each.name === name) ?? others.find(isSame);
-}
-
-function programsIn(parts: readonly Part[]): string[] {
-  const isProgram = (type: string): boolean =>
-    /^systemd:|:(postgresql|galera|redis|nfsserver)$/.test(type);
-  return parts.map(({ type }) => type.replace(/\.service$/, "")).filter(isProgram);
-}
-
-function storageOf(parts: readonly Part[]): string {
-  const places = [...ofType(parts, MOUNT), ...ofType(parts, DRBD)].map(({ parameters }) =>
-    fingerprint([
-      parameters["device"] ?? parameters["drbd_resource"] ?? "",
-      parameters["directory"] ?? "",
-    ]),
-  );
-  return places.sort().join();
-}
-
-function whyNotChanged(name: string, wanted: Part[], parts: Part[]): Mistake | null {
-  const kindOf = (all: Part[]): string =>
-    programsIn(all).find((type) => type.startsWith("ocf:")) ??
-    (unitsIn(all).length > 0 ? "units" : "");
-  if (kindOf(wanted) !== kindOf(parts))
-    return [
-      `the cluster has a service '${name}' of another kind; give this one another name`,
-      "kind",
-    ];
-  if (serverOf(wanted) !== serverOf(parts))
-    return [
-      `the other server would start without the data of ${name}. Add it as a further service, copy the data, and then remove this one`,
-      "server",
-    ];
-  if (storageOf(wanted) === storageOf(parts)) return null;
-  const foldersOf = (all: Part[]): string =>
-    ofType(all, MOUNT)
-      .map(({ parameters }) => parameters["directory"])
-      .sort()
-      .join();
-  const isBare = foldersOf(wanted) === "" || foldersOf(parts) === "";
-  return [
-    `this would leave the data of ${name} behind, or hide them. To move them, delete the service by applying the file without it and with --prune, copy the data, and add it again`,
-    isBare ? "data" : foldersOf(wanted) === foldersOf(parts) ? "device" : "directory",
-  ];
-}
-
-/** A pair that has grown goes on committing as before, and so does a database that somebody has set otherwise. */
-function keepCommits(data: Mapping, parts: readonly Part[]): void {
-  const [database] = ofType(parts, "ocf:muster:postgresql");
-  const entry = [...resourcesIn(data["resources"])].find(({ id }) => id === database?.id)?.entry;
-  if (entry === undefined) return;
-  const { synchronous: _, ...others } = entry["parameters"] as Mapping;
-  const { synchronous } = database!.parameters;
-  entry["parameters"] = { ...(synchronous && { synchronous }), ...others };
 }

@@ -18,9 +18,6 @@ import { unitsOf } from "../units.ts";
 /** The cluster waits for the first run of a monitor that is postponed by up to the longer time. */
 const START_DELAY_MS = { harmless: 30_000, awaited: 300_000 };
 
-/** They only tell a balancer or a provider where a service is. */
-const HARMLESS_TWICE = ["ocf:muster:balancer-port", "ocf:muster:provider-address"];
-
 export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "starts-without-fencing",
@@ -35,7 +32,8 @@ export const LIMIT_CHECKS: readonly Check<Cluster>[] = [
         ({ resource, agent }) =>
           cluster.working.config.fencingEnabled &&
           !resource.needsFencing &&
-          !HARMLESS_TWICE.includes(agent) &&
+          // A balancer that finds two open ports uses two copies that both run.
+          agent !== "ocf:muster:balancer-port" &&
           !resource.fenceDevice &&
           !resource.isConnection &&
           !resource.top().isClone &&

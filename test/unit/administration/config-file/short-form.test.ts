@@ -148,6 +148,35 @@ test("another server for Redis is refused, since it would start empty", async ()
   await expect(planned).rejects.toThrow(/f:5: .*would start without the data of a/);
 });
 
+const FOLDERS = { data: "nfs", device: "nas:/a", directory: ["/var/a", "/var/b"] };
+const DATABASE = { kind: "postgresql", address: "10.0.0.8", version: "16" };
+const WORKER = { unit: "worker", data: "none" };
+
+test.each([
+  [{ a: DATABASE }, { a: { ...DATABASE, version: "17" } }, /version 17 would start without/],
+  [{ a: DATABASE }, { b: { ...DATABASE, address: "10.0.0.9" } }, /same server .* service a/],
+  [
+    {},
+    { a: { kind: "redis", address: "10.0.0.8" }, b: { kind: "redis", address: "10.0.0.9" } },
+    /same server .* service a/,
+  ],
+  [{ a: WORKER }, { a: { ...WORKER, address: "10.0.0.8" } }, /would then run on all/],
+  [{ a: { ...WORKER, address: "10.0.0.8" } }, { a: WORKER }, /would then run on one/],
+])("%j does not become %j", async (before, services, message) => {
+  const memory = await clusterWith(stringify({ services: before }));
+  await expect(memory.plan(stringify({ services }), FORCE)).rejects.toThrow(message);
+});
+
+test.each([
+  [DATABASE, { kind: "postgresql", address: "10.0.0.8" }, "version"],
+  [{ unit: "nginx", ...FOLDERS }, { unit: ["php", "nginx"], ...FOLDERS }, "/srv/muster"],
+  [WORKER, { ...WORKER, address: "10.0.0.8", "address-first": "yes" }, "clone"],
+])("%j becomes %j without a change of %s", async (before, after, untouched) => {
+  const memory = await clusterWith(stringify({ services: { a: before } }));
+  const changes = await changesOf(memory, stringify({ services: { a: after } }), true);
+  expect(JSON.stringify(changes)).not.toContain(untouched);
+});
+
 test.each(["../../README", "install", "own-application", "redis"])(
   "each file of %s.md is applied",
   async (guide) => {

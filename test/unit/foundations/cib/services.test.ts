@@ -128,7 +128,7 @@ test.each([
   expect(servicesOf(cib).map(line)).toEqual([expected]);
 });
 
-test.each(["balancer-port=62000", "address=10.0.0.8 balancer-port=62000 provider=/bin/tell"])(
+test.each(["balancer-port=62000", "address=10.0.0.8 balancer-port=62000"])(
   "with %s, no part of the address waits for a fencing unless the service has data",
   (words) => {
     const early = (data: string) => {
@@ -142,3 +142,9 @@ test.each(["balancer-port=62000", "address=10.0.0.8 balancer-port=62000 provider
     expect(early(`data=nfs device=nas:/shop ${DATA}`).has("quorum")).toBe(false);
   },
 );
+
+test("a provider is told only after the fencing", () => {
+  const file = serviceFile("unit=shop data=none address=10.0.0.8 provider=/bin/tell");
+  const { resources } = Bun.YAML.parse(file) as { resources: Record<string, { meta: object }> };
+  expect(resources["shop-address-provider"]!.meta).not.toHaveProperty("requires");
+});
