@@ -85,8 +85,8 @@ function doubtAboutSender(
       ? `${self} has missed a sync of ${name}, so its files may be out of date.`
       : `${self} has never been part of a sync of ${name}, so it may have only the files of its installation.`,
     advice: `If those on ${listed(trusted.map(([node]) => node))} are right, sync from there; otherwise add --force.`,
-    // After a first sync that has failed, the service has left the only node that took part in it.
-    isCertain: synced.some(([node]) => running.includes(node) || !running.includes(self)),
+    // A first sync that has failed leaves a base on its sender, whose files may be the broken ones.
+    isCertain: synced.some(([, { listing }]) => listing.wasSynced),
   };
 }
 
