@@ -26,4 +26,5 @@ export {
 } from "./job.ts";
 export { declaredAction, needsMetadata, parseAgentMetadata } from "./metadata.ts";
 export { lsbResult, ocfResult } from "./outcome.ts";
+export type { HealthFailure } from "./types.ts";
 export * from "./types.ts";

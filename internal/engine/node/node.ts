@@ -228,6 +228,8 @@ export class Node {
         return effects.toAttributes(event);
       case "r":
         return remotes.timer(event.id);
+      case "remote-health":
+        return this.#parts.remoteHealth.review(event.id);
       case "stray":
         return this.#parts.executor.strays.timer(event.id);
       case "wait":

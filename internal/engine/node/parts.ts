@@ -6,6 +6,7 @@ import { ControllerAdapter } from "./adapters/controller.ts";
 import { ExecutorAdapter } from "./adapters/executor.ts";
 import { FencerAdapter } from "./adapters/fencer.ts";
 import { HealthAdapter } from "./adapters/health.ts";
+import { RemoteHealth } from "./adapters/remote-health.ts";
 import { remoteLinks } from "./adapters/remotes.ts";
 import { Takeovers } from "./adapters/takeovers.ts";
 import { Alerts } from "./alerts/alerts.ts";
@@ -66,6 +67,7 @@ export class Parts {
   readonly fencer: FencerAdapter;
   readonly attributes: AttributesAdapter;
   readonly health = new HealthAdapter(this);
+  readonly remoteHealth = new RemoteHealth(this);
   readonly takeovers = new Takeovers(this);
   readonly remotes: RemoteLinks;
   readonly alerts: Alerts;

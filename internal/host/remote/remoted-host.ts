@@ -45,6 +45,7 @@ export class RemotedHost {
   readonly #peers = new Map<number, RemoteSocket>();
   readonly #watcherLink: WatcherLink;
   readonly #local: LocalEffects;
+  readonly #watchHealth: ReturnType<NonNullable<AgentHost["watchHealth"]>> | undefined;
   readonly #listener: { stop(): void };
   #resolve: (code: number) => void = () => {};
   readonly #endings = new Complaints((line) => this.#options.log.write("info", line));
@@ -65,6 +66,9 @@ export class RemotedHost {
     this.#watcherLink = new WatcherLink(options.log);
     this.#local = new LocalEffects(options.log, options.agents, (event) => this.#step(event));
     options.agents.watchUnits?.((news) => this.#step(news));
+    this.#watchHealth = options.agents.watchHealth?.((id, report) =>
+      this.#step({ type: "health-sample", id, report }),
+    );
     const { host, port, credentials } = options;
     this.#listener = RemoteSocket.listen(
       { host, port },
@@ -127,6 +131,9 @@ export class RemotedHost {
         return;
       case "sbd-report":
         this.#watcherLink.report(effect.report, effect.ageMs);
+        return;
+      case "health-watch":
+        this.#watchHealth?.(effect.id, effect.watch);
         return;
       case "exit":
         this.#end(effect.code);

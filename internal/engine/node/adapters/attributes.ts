@@ -69,7 +69,7 @@ export class AttributesAdapter {
   }
 
   step(event: AttributesEvent): void {
-    const { effects, health, nowMs } = this.#parts;
+    const { effects, health, nowMs, remoteHealth } = this.#parts;
     for (const effect of this.#attributes.step(event, nowMs)) {
       effects.emit({ type: "from-attributes", effect });
     }
@@ -78,8 +78,12 @@ export class AttributesAdapter {
       this.#compareWithCib(event.from);
     if (event.type === "message" && event.message.kind === "change") {
       health.attributeChanged(event.message.request);
+      remoteHealth.attributeChanged(event.message.request);
       this.#parts.group.attributeChanged(event.message.request);
-    } else if (["message", "members", "gone"].includes(event.type)) health.review();
+    } else if (["message", "members", "gone"].includes(event.type)) {
+      health.review();
+      remoteHealth.review();
+    }
   }
 
   #compareWithCib(node: string): void {

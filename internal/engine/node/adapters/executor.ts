@@ -62,6 +62,7 @@ export class ExecutorAdapter {
     this.deleted.configure(this.#parts.cib);
     this.strays.configure();
     this.#parts.health.configure();
+    this.#parts.remoteHealth.configure();
     this.#probeDeleted();
     this.#parts.remotes.probeDeleted();
   }

@@ -17,6 +17,7 @@ import type { Element } from "../../../foundations/xml/mod.ts";
 import type { AttributeRequest } from "../../attributes/mod.ts";
 import {
   changesState,
+  type HealthFailure,
   killAfterMsOf,
   type OperationRequest,
   type OperationResult,
@@ -60,7 +61,16 @@ interface Check {
   announcements: number;
 }
 
-/** The health checks within a node: the host runs them, and their results become node attributes and failed monitors. */
+/** A remote node, which makes its checks for this node to judge. */
+export interface RemotePlace {
+  name: string;
+  watch(id: number, watch: OwnWatch | null): void;
+  fail(resource: string, failure: HealthFailure | null): void;
+  /** The resource has a monitor there whose failure means a restart. */
+  isMonitored(resource: string): boolean;
+}
+
+/** The health checks of one node: its host runs them, and their results become node attributes and failed monitors. */
 export class HealthAdapter {
   readonly #parts: Parts;
   /** By the name of the report's attribute. */
@@ -75,10 +85,16 @@ export class HealthAdapter {
   #stored: string[] | undefined;
   #orders = 0;
   #dueMs = Infinity;
-  readonly #reach: ReachChecks;
+  /** Only cluster nodes try each other's addresses. */
+  readonly #reach: ReachChecks | undefined;
+  readonly #remote: RemotePlace | undefined;
+  /** What has a result on the remote node. With `resource-discovery=never`, nothing is checked there. */
+  readonly #probed = new Set<string>();
 
-  constructor(parts: Parts) {
+  constructor(parts: Parts, remote?: RemotePlace) {
     this.#parts = parts;
+    this.#remote = remote;
+    if (remote !== undefined) return;
     const stateOf = (kind: CheckKind, resource: string): string =>
       this.#checks.get(reportAttribute(kind, resource))?.state ?? "";
     const hasNetwork = (address: string): boolean => stateOf("network", address) !== "failing";
@@ -96,19 +112,25 @@ export class HealthAdapter {
     });
   }
 
+  get #node(): string {
+    return this.#remote?.name ?? this.#parts.options.nodeName;
+  }
+
   get #proven(): string[] {
+    if (this.#remote !== undefined) return this.#parts.health.#proven;
     return this.#stored ?? this.#parts.options.passedChecks ?? [];
   }
 
   /** Is also called whenever members have joined. */
   configure(): void {
-    const { attributes, cib, options } = this.#parts;
+    const { attributes, cib } = this.#parts;
     const before = this.#checks;
     const primitives =
       cib.first("configuration")?.first("resources")?.descendants("primitive") ?? [];
-    const wanted = primitives.flatMap((each) =>
-      watchesOf(each).map((watch) => [each, watch] as const),
-    );
+    const isChecked = ({ id }: Element): boolean => !this.#remote || this.#probed.has(id);
+    const wanted = primitives
+      .filter(isChecked)
+      .flatMap((each) => watchesOf(each).map((watch) => [each, watch] as const));
     this.#checks = new Map();
     for (const [primitive, watch] of wanted.slice(0, MOST_CHECKS)) {
       const name = reportAttribute(watch.kind, primitive.id);
@@ -121,15 +143,15 @@ export class HealthAdapter {
     }
     const names = [
       ...this.#sent.keys(),
-      ...attributes.query({ name: null, node: options.nodeName }).map(({ name }) => name),
+      ...attributes.query({ name: null, node: this.#node }).map(({ name }) => name),
     ];
-    this.#reach.configure();
+    this.#reach?.configure();
     for (const name of new Set(names)) {
       const address = parseReachAttribute(name);
-      if (address !== null && !this.#reach.has(address)) attributes.set(name, null);
+      if (address !== null && !this.#reach?.has(address)) this.#set(name, null);
       const of = parseCheckAttribute(name);
       if (of === null || this.#checks.has(reportAttribute(of.kind, of.resource))) continue;
-      attributes.set(name, null);
+      this.#set(name, null);
     }
     // A message can be lost with the ring, so the values are compared anew with those that have arrived.
     this.#sent.clear();
@@ -143,13 +165,27 @@ export class HealthAdapter {
     // A new address changes nothing about what is known of the service.
     const settings = JSON.stringify([{ ...watch, addresses: [] }, isCloned]);
     if (before?.settings === settings) return Object.assign(before, { watch, companions });
-    const self = this.#parts.options.nodeName;
+    const self = this.#node;
     const check = { resource, watch, settings, companions, order: null, announcements: 0 };
     if (watch.kind === "network") return { ...check, judge: new NetworkJudge(self) };
     const judge = new ServiceJudge(self, watch, isCloned, this.#proven.includes(questionOf(watch)));
     if (watch.isFollowed) judge.started(this.#parts.now.monotonicMs + FIRST_MOVE_MS);
     else if (this.#running.has(resource)) judge.started();
     return { ...check, judge };
+  }
+
+  /** Takes over what the former connection host knew of a remote node's resources. */
+  inherit(probed: string[], running: string[]): void {
+    for (const id of probed) this.#probed.add(withoutInstance(id));
+    for (const id of running) this.#running.set(withoutInstance(id), id);
+  }
+
+  #noteProbed(resource: string): void {
+    if (this.#remote === undefined || this.#probed.has(resource)) return;
+    const primitive = this.#parts.cib.first("configuration")?.byId(resource, "primitive");
+    if (!primitive) return;
+    this.#probed.add(resource);
+    if (watchesOf(primitive).length > 0) this.configure();
   }
 
   /** A service is not checked while it is started, stopped, reloaded or given another role. */
@@ -160,6 +196,7 @@ export class HealthAdapter {
   operationEnded(result: OperationResult): void {
     const { request, status, rc } = result;
     const resource = withoutInstance(request.resource);
+    this.#noteProbed(resource);
     if (request.action === "stop" && this.#failed.delete(resource)) this.#recordKill(result);
     if (["start", "stop"].includes(request.action))
       this.#addressMoved(resource, request.action === "start");
@@ -172,7 +209,7 @@ export class HealthAdapter {
       ? this.#parts.now.monotonicMs + request.timeoutMs
       : undefined;
     this.#withService(resource, (judge) => judge.started(untilMs));
-    this.#reach.review(resource);
+    this.#reach?.review(resource);
   }
 
   /** Tells the checks of a service that one of its addresses has come to this node, or has left. */
@@ -200,16 +237,16 @@ export class HealthAdapter {
   }
 
   #recordKill({ request, execTimeMs }: OperationResult): void {
-    const { effects, options } = this.#parts;
+    const { effects } = this.#parts;
     const [resource, afterMs] = [withoutInstance(request.resource), killAfterMsOf(request)];
     if (execTimeMs >= afterMs)
-      effects.record({ kind: "service-killed", resource, node: options.nodeName, afterMs });
+      effects.record({ kind: "service-killed", resource, node: this.#node, afterMs });
   }
 
   #stopped(resource: string): void {
     if (!this.#running.delete(resource)) return;
     this.#withService(resource, (judge) => judge.stopped());
-    this.#reach.review(resource);
+    this.#reach?.review(resource);
   }
 
   #withService(resource: string, change: (judge: ServiceJudge) => void): void {
@@ -221,9 +258,10 @@ export class HealthAdapter {
   }
 
   sampled(id: number, report: Report): void {
-    if (this.#reach.sampled(id, report)) return;
+    if (this.#reach?.sampled(id, report)) return;
     const check = this.#checks.values().find(({ order }) => order?.id === id);
-    if (check === undefined) return this.#parts.takeovers.answered(id, report);
+    if (check === undefined)
+      return this.#remote ? undefined : this.#parts.takeovers.answered(id, report);
     check.judge.sampled(report, this.#parts.now);
     if (report.state === "passing") this.#tellExecutor(check, null);
     this.#judge(check);
@@ -231,10 +269,10 @@ export class HealthAdapter {
 
   /** A change of a node attribute has come round the ring. */
   attributeChanged({ task, name, value, nodes, resource }: AttributeRequest): void {
-    const isHere = nodes.length === 0 || nodes.includes(this.#parts.options.nodeName);
+    const isHere = nodes.length === 0 || nodes.includes(this.#node);
     const [of, address] = [parseCheckAttribute(name), parseReachAttribute(name)];
     if (isHere && this.#sent.get(name) === value) this.#sent.delete(name);
-    if (address !== null) this.#reach.review(address);
+    if (address !== null) this.#reach?.review(address);
     else if (of !== null) {
       const check = this.#checks.get(reportAttribute(of.kind, of.resource));
       if (check !== undefined) this.#judge(check);
@@ -249,7 +287,7 @@ export class HealthAdapter {
   review(): void {
     this.#dueMs = Infinity;
     for (const check of this.#checks.values()) this.#judge(check);
-    this.#reach.review();
+    this.#reach?.review();
   }
 
   #judge(check: Check): void {
@@ -262,7 +300,7 @@ export class HealthAdapter {
       this.#remember(questionOf(watch));
     const before = check.state;
     check.state = report.state;
-    if (before !== report.state) this.#reach.review(resource);
+    if (before !== report.state) this.#reach?.review(resource);
     if (fails) this.#tellExecutor(check, report);
     if (judge instanceof ServiceJudge) this.#order(check, judge.isRunning ? watch : null);
     else if (watch.kind === "network")
@@ -278,11 +316,13 @@ export class HealthAdapter {
   #reviewAt(dueMs: number): void {
     if (dueMs >= this.#dueMs) return;
     this.#dueMs = dueMs;
-    this.#parts.effects.setTimer("node:health", Math.ceil(dueMs - this.#parts.now.monotonicMs));
+    const timer = this.#remote ? `remote-health:${this.#node}` : "node:health";
+    this.#parts.effects.setTimer(timer, Math.ceil(dueMs - this.#parts.now.monotonicMs));
   }
 
   #circumstances({ watch, resource }: Check): Circumstances {
-    const { attributes, executor, group, leaving, membership, now, options } = this.#parts;
+    const { attributes, executor, group, leaving, membership, now } = this.#parts;
+    const instance = this.#running.get(resource) ?? "";
     const reports = attributes.query({ name: reportAttribute(watch.kind, resource), node: null });
     const isActing = group.synced && !leaving.stopping && membership.quorum?.quorate === true;
     return {
@@ -290,35 +330,42 @@ export class HealthAdapter {
       reports: new Map(reports.map(({ node, value }) => [node, parseReport(value ?? "")])),
       mayRestart:
         isActing &&
-        executor.isMonitored(this.#running.get(resource) ?? "", restartsOnFailure) &&
-        isManaged(this.#parts, options.nodeName, resource),
+        (this.#remote?.isMonitored(instance) ??
+          executor.isMonitored(instance, restartsOnFailure)) &&
+        isManaged(this.#parts, this.#node, resource),
     };
   }
 
   /** What has been deleted or changed meanwhile is dropped from the list. */
   #remember(question: string): void {
+    if (this.#remote !== undefined) return this.#parts.health.#remember(question);
     if (this.#proven.includes(question)) return;
     const all = [...this.#checks.values()]
       .flatMap(({ watch }) => (watch.kind === "service" ? questionOf(watch) : []))
-      .concat(this.#reach.questions);
+      .concat(this.#reach?.questions ?? []);
     this.#stored = [...this.#proven.filter((each) => all.includes(each)), question];
     this.#parts.effects.emit({ type: "store-passed-checks", checks: this.#proven });
   }
 
   #publish(name: string, value: string | null): void {
-    const { attributes, options } = this.#parts;
-    const held = attributes.query({ name, node: options.nodeName })[0]?.value ?? null;
+    const held = this.#parts.attributes.query({ name, node: this.#node })[0]?.value ?? null;
     if (value === (this.#sent.has(name) ? this.#sent.get(name) : held)) return;
     this.#sent.set(name, value);
-    attributes.set(name, value);
+    this.#set(name, value);
   }
 
-  #order(check: Check, watch: Watch | null): void {
+  #set(name: string, value: string | null): void {
+    const of = this.#remote && { nodes: [this.#node], remote: true };
+    this.#parts.attributes.request({ name, value, ...of });
+  }
+
+  #order(check: Check, watch: OwnWatch | null): void {
     const text = JSON.stringify(watch);
     if (text === (check.order?.text ?? "null")) return;
     const id = check.order?.id ?? ++this.#orders;
     check.order = watch && { id, text };
-    this.#parts.effects.emit({ type: "health-watch", id, watch });
+    if (this.#remote !== undefined) this.#remote.watch(id, watch);
+    else this.#parts.effects.emit({ type: "health-watch", id, watch });
   }
 
   /** Makes the monitor fail, or with null lets the agent decide alone again. */
@@ -330,7 +377,8 @@ export class HealthAdapter {
     const failure = failing && {
       reason: english(say("health-check-failed", { why: missMessage(failing.miss) })),
     };
-    this.#parts.effects.toExecutor({ type: "health", resource, failure });
+    if (this.#remote !== undefined) this.#remote.fail(resource, failure);
+    else this.#parts.effects.toExecutor({ type: "health", resource, failure });
   }
 }
 

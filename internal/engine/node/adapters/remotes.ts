@@ -13,6 +13,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
   const of = (node: string) => ({ nodes: [node], remote: true });
   return new RemoteLinks({
     nodeName: parts.options.nodeName,
+    health: parts.remoteHealth,
     uuid: String(parts.options.nodeId),
     port: parts.options.agentEnv["PCMK_remote_port"],
     shutdowns: parts.journal.topic("remote-shutdown", z.boolean()),

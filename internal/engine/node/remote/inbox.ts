@@ -133,6 +133,9 @@ export class RemoteInbox {
         return this.#queued(link, message.transitionKeys);
       case "lease":
         return grantLease(link, message, this.#options, this.#output);
+      case "check-sample":
+      case "check-monitors":
+        return this.#options.health.heard(link.name, message);
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
         link.stopping = true;
@@ -186,6 +189,8 @@ export class RemoteInbox {
     if (anew) this.#appeared(link, ranOn);
     else this.#resumed(link);
     this.#lifecycle.welcome(link);
+    if (welcome.checks)
+      this.#options.health.connected(link, anew, (message) => this.#output.tell(link, message));
     for (const result of welcome.failing ?? []) {
       if (!isRecorded(state, result)) this.#operations.result(link, result);
     }

@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import { ExitCode, Limits } from "../../../foundations/base/mod.ts";
+import { isCheckProgram } from "../../../foundations/cib/mod.ts";
 import {
   type AgentAction,
   type AgentMetadata,
@@ -12,6 +13,7 @@ import {
   type OperationResult,
   OpStatus,
 } from "../../executor/mod.ts";
+import type { Watch } from "../../health/mod.ts";
 import { amount, type Fields, type MessageOf, message, reader } from "../message-schema.ts";
 import { failed } from "../tools/asked.ts";
 import { caller } from "../tools/calls.ts";
@@ -80,6 +82,26 @@ const order = z.discriminatedUnion("type", [
 ]);
 export type ExecutorOrder = z.output<typeof order>;
 
+const checkTarget = z.union([
+  z.looseObject({ type: z.enum(["http", "https", "tcp"]), host: text, port: amount, path: text }),
+  z.object({ type: z.literal("program"), path: text.refine(isCheckProgram) }),
+]);
+
+/** The optional settings pass as they are. */
+const watch = z
+  .discriminatedUnion("kind", [
+    z.looseObject({ kind: z.literal("network"), ip: text, peers: z.array(text) }),
+    z.looseObject({
+      kind: z.literal("service"),
+      resource: text,
+      addresses: z.array(text),
+      target: checkTarget,
+      timeoutMs: amount,
+      intervalMs: amount,
+    }),
+  ])
+  .transform((value) => value as unknown as Watch);
+
 /** Handed to a tool unread. */
 function forTool<T>() {
   return z.looseObject({}).transform((value) => value as T);
@@ -110,6 +132,19 @@ export const TO_REMOTE = [
     /** The cluster fences this node by waiting for its watchdog. */
     required: z.boolean(),
   }),
+  message("check", "driver", "Begins, changes or ends a health check", {
+    id,
+    watch: watch.nullable(),
+  }),
+  message(
+    "check-verdict",
+    "driver",
+    "A resource's monitor is to fail for its health check, or no longer",
+    {
+      resource: text,
+      failure: z.object({ reason: text }).nullable(),
+    },
+  ),
   message("bye", "driver", "The connection ends in order; nothing is left running", {
     /** Services do run on, and the cluster no longer counts on the watchdog for them. */
     disarm: z.literal(true).exactOptional(),
@@ -133,6 +168,8 @@ export const FROM_REMOTE = [
     failing: z.array(result).optional(),
     /** The operations that started what runs there: its stops need their parameters. */
     running: z.array(operationRequest).optional(),
+    /** It makes health checks. Pacemaker and releases before 0.8.0 do not. */
+    checks: z.literal(true).exactOptional(),
   }),
   message("result", "key", "An operation on that node ended", { result }),
   message("queued", "key", "Operations that still wait for their turn", {
@@ -149,6 +186,14 @@ export const FROM_REMOTE = [
     /** It has heard that the cluster counts on its watchdog. */
     required: z.boolean(),
   }),
+  message("check-sample", "key", "The result of a health check has changed", {
+    id,
+    report: text.max(Limits.nameCharacters),
+    isLate: z.boolean(),
+  }),
+  message("check-monitors", "key", "The resources that a failed monitor would restart", {
+    resources: z.array(text),
+  }),
   message("stopping", "key", "That node is to be emptied and shut down", {}),
 ];
 
@@ -161,6 +206,7 @@ export const BESIDE_RESULT = [
 
 export type ToRemote = MessageOf<typeof TO_REMOTE>;
 export type FromRemote = MessageOf<typeof FROM_REMOTE>;
+export type CheckNews = Extract<FromRemote, { kind: "check-sample" | "check-monitors" }>;
 export type FromTool = Extract<FromRemote, { id: number }>;
 
 export const BEYOND_FRAME = failed({

@@ -161,6 +161,8 @@ export class RemoteOperations {
   ): void {
     const { executor: events } = outcome;
     this.#options.record({ ...outcome, executor: [] }, done, reason);
+    for (const event of events)
+      if (event.type === "execute") this.#options.health.operationBegins(link.name, event.request);
     if (events.length > 0) this.#output.tell(link, { kind: "order", events });
   }
 
@@ -168,6 +170,7 @@ export class RemoteOperations {
     const { resource } = result.request;
     const deleted = this.#options.isDeleted(resource);
     const probes = !deleted && outlastedItsDriver(link, result);
+    this.#options.health.operationEnded(link.name, result);
     const outcome = link.resources.result(result, deleted);
     if (probes)
       link.resources.keepingParameters(resource, () => this.#probeAgain(link, [resource]));

@@ -1,6 +1,7 @@
 import type { Instant } from "../../../foundations/base/mod.ts";
 import type { CibChange } from "../../controller/mod.ts";
 import type { ExecutorEvent, OperationResult } from "../../executor/mod.ts";
+import type { RemoteHealth } from "../adapters/remote-health.ts";
 import type { LocalOutcome } from "../history/local-outcome.ts";
 import type { Notes } from "../journal.ts";
 import type { NodeEffect } from "../types.ts";
@@ -14,6 +15,7 @@ export interface RemoteLinksOptions
     AbsentOptions,
     WatchdogCheckOptions {
   nodeName: string;
+  health: Pick<RemoteHealth, "connected" | "heard" | "operationBegins" | "operationEnded">;
   /** Nodes that have asked this one to shut down: a refresh erases who drives them. */
   shutdowns: Notes<boolean>;
   /** A remote node that joins wants to be in standby, or online. */

@@ -13,7 +13,8 @@ import {
 import { Complaints } from "../complaints.ts";
 import { RunningParameters } from "../history/running-parameters.ts";
 import { START_STATE } from "../start-state.ts";
-import type { NodeEffect } from "../types.ts";
+import type { NodeEffect, NodeEvent } from "../types.ts";
+import { type CheckEffect, DaemonChecks } from "./daemon-checks.ts";
 import { DaemonFailures } from "./daemon-failures.ts";
 import { DaemonMonitors } from "./daemon-monitors.ts";
 import { DaemonPeers, type PeerEffect } from "./daemon-peers.ts";
@@ -49,6 +50,7 @@ export type RemotedEvent =
   | { type: "closed"; peer: number }
   | { type: "run-done"; run: string; outcome: RunOutcome }
   | UnitNews
+  | Extract<NodeEvent, { type: "health-sample" }>
   | { type: "timer"; id: string }
   | ToolEvent
   | { type: "stop" };
@@ -57,6 +59,7 @@ export type RemotedEffect =
   | PeerEffect
   | ToolEffect
   | WatcherEffect
+  | CheckEffect
   | Extract<
       NodeEffect,
       { type: "run" | "run-unit" | "kill" | "set-timer" | "clear-timer" | "log" | "exit" }
@@ -70,6 +73,7 @@ export class Remoted {
   readonly #executor: Executor;
   readonly #peers: DaemonPeers;
   readonly #tools: DaemonTools;
+  readonly #checks: DaemonChecks;
   #results: OperationResult[] = [];
   readonly #monitors: DaemonMonitors;
   readonly #failures = new DaemonFailures();
@@ -108,6 +112,7 @@ export class Remoted {
       watchdogExpected: (timeout) => this.#lackWatchdog(timeout),
     });
     this.#tools = new DaemonTools(this.#peers, emit);
+    this.#checks = new DaemonChecks(this.#executor, emit, (news) => this.#peers.tell(news));
     this.#watchdog = options.watcher && new DaemonWatchdog(options.watcher, emit);
   }
 
@@ -115,6 +120,7 @@ export class Remoted {
     this.#out = [];
     this.#now = now;
     this.#take(event);
+    this.#checks.tellMonitors();
     return this.#out;
   }
 
@@ -130,6 +136,8 @@ export class Remoted {
         return this.#closed(event.peer);
       case "run-done":
         return this.#execute(event);
+      case "health-sample":
+        return this.#checks.sampled(event.id, event.report);
       case "unit-crashed":
         // This daemon does not know the fail counts, so it takes the careful view.
         for (const resource of this.#executor.resourcesOfUnit(event.unit))
@@ -192,6 +200,14 @@ export class Remoted {
         return this.#tools.line(message.id, message.line);
       case "lease":
         return this.#watchdog?.granted(message, this.#now.monotonicMs);
+      case "check":
+        return this.#checks.order(message);
+      case "check-verdict":
+        return this.#execute({
+          type: "health",
+          resource: message.resource,
+          failure: message.failure,
+        });
       case "bye":
         if (message.disarm === true || this.#stopping || this.#running.all.length === 0)
           this.#watchdog?.release();
@@ -210,6 +226,7 @@ export class Remoted {
       this.#peers.handTo(peer);
     }
     this.#out.push(recorded({ kind: "driver-connected", node: hello.from, remote: hello.remote }));
+    this.#checks.end();
     this.#leases = hello.leases === true;
     this.#watchdog?.driverConnected();
     this.#probesFail = hello.notFenced === true;
@@ -231,6 +248,7 @@ export class Remoted {
       // Without those that have yet to be sent.
       failing: this.#monitors.failing.filter((result) => !this.#results.includes(result)),
       running: this.#running.all,
+      checks: true,
     });
     for (const result of this.#results) this.#peers.tell({ kind: "result", result });
     this.#results = [];
@@ -278,6 +296,7 @@ export class Remoted {
   #lost(): void {
     this.#peers.driver = null;
     this.#tools.driverLost();
+    this.#checks.end();
     this.#log("warning", "No cluster node is connected");
     if (this.#stopping) this.#exit("the cluster has released this node");
   }

@@ -13,10 +13,16 @@ import { addressOf } from "../../../../internal/foundations/cib/mod.ts";
 import type { Machine, MachineContext } from "../machine.ts";
 import { GATEWAY } from "./view.ts";
 
+type Checking = Pick<Machine, "name"> & {
+  engine?: { paused: boolean } | null;
+  node: Machine["node"];
+};
+type Surroundings = Pick<MachineContext, "queue" | "random" | "world" | "isAnswered">;
+
 /** The host's part of one engine's health checks. A node's address on the clients' network is its name. */
 export class SimulatedChecks {
-  readonly #machine: Machine;
-  readonly #context: MachineContext;
+  readonly #machine: Checking;
+  readonly #context: Surroundings;
   readonly #tell: (id: number, report: Report) => void;
   readonly #watches = new Map<number, Watch>();
   readonly #samplers = new Map<number, Sampler>();
@@ -26,8 +32,8 @@ export class SimulatedChecks {
   #isAsking = false;
 
   constructor(
-    machine: Machine,
-    context: MachineContext,
+    machine: Checking,
+    context: Surroundings,
     tell: (id: number, report: Report) => void,
   ) {
     this.#machine = machine;

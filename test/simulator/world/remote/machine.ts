@@ -6,6 +6,7 @@ import {
 } from "../../../../internal/engine/node/mod.ts";
 import { type ClusterReport, readSettings, Watcher } from "../../../../internal/engine/sbd/mod.ts";
 import { ok } from "../../../../internal/foundations/base/mod.ts";
+import { SimulatedChecks } from "../clients/checks.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import { queueClock } from "../shared-disks.ts";
 import type { Connection, Dialect } from "./connection.ts";
@@ -27,6 +28,7 @@ export class RemoteMachine {
   /** What ends each agent at work. */
   readonly #agents = new Map<string, () => void>();
   #daemon: Remoted | null = null;
+  #checks: SimulatedChecks | null = null;
   #counter = 0;
   #watchdogMs: number | null = null;
   #report: ClusterReport | null = null;
@@ -48,6 +50,13 @@ export class RemoteMachine {
     this.powered = true;
     if (this.#daemon !== null) return;
     const [timeoutMs, required] = [this.#watchdogMs, this.#report?.required === true];
+    const { queue, random, world } = this.#cluster;
+    const checks: SimulatedChecks = new SimulatedChecks(
+      { name: this.name, node: null },
+      { queue, random, world, isAnswered: () => false },
+      (id, report) => this.#checks === checks && this.step({ type: "health-sample", id, report }),
+    );
+    this.#checks = checks;
     this.#daemon = new Remoted({
       watcher: timeoutMs === null ? undefined : { timeoutMs, disks: 0, required },
       nodeName: "",
@@ -104,6 +113,7 @@ export class RemoteMachine {
   /** Its services run on. */
   killDaemon(): void {
     this.#daemon = null;
+    this.#checks?.close();
     this.#timers.clear();
     for (const cancel of this.#agents.values()) cancel();
     this.#agents.clear();
@@ -145,6 +155,8 @@ export class RemoteMachine {
       case "log":
         if (effect.level !== "debug") this.#cluster.note(this.name, effect.level, effect.message);
         return;
+      case "health-watch":
+        return this.#checks?.set(effect.id, effect.watch);
       case "sbd-report":
         this.#report = { ...effect.report, atMs: this.#cluster.queue.nowMs - effect.ageMs };
         return;

@@ -60,9 +60,15 @@ export class DaemonSession implements Session<FromRemote> {
         return;
       case "stopping":
         return this.#notify({ lrmd_ipc_op: "shutdown_req", lrmd_ipc_session: 0 });
+      case "queued":
+      case "lease":
+      case "check-sample":
+      case "check-monitors":
+        if (!this.stock) this.#notify({ lrmd_op: "muster" }, extension(message));
+        return;
       default:
         if (!this.stock) this.#notify({ lrmd_op: "muster" }, extension(message));
-        else if (message.kind !== "queued" && message.kind !== "lease") this.#proxy.ask(message);
+        else this.#proxy.ask(message);
     }
   }
 

@@ -74,7 +74,7 @@ export class DriverSession implements Session<ToRemote> {
     else if (message.kind === "order") for (const order of message.events) this.#order(order);
     else if (!this.stock) this.#requests.send("muster", {}, extension(message));
     else if (message.kind === "bye") this.#letGo();
-    else if (message.kind !== "lease") this.#proxy.tell(message);
+    else if (message.kind === "answer" || message.kind === "watch-line") this.#proxy.tell(message);
   }
 
   receive(payload: string): void {
