@@ -69,6 +69,7 @@ export class Wire {
 
   constructor(options: Partial<RemoteLinksOptions> = {}) {
     this.links = new RemoteLinks({
+      health: { connected() {}, heard() {}, operationBegins() {}, operationEnded() {} },
       cib: () => new Element("cib"),
       watch: () => {},
       mayGrantLease: () => true,
