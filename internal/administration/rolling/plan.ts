@@ -4,7 +4,7 @@ import type { WorkingSet } from "../../engine/scheduler/mod.ts";
 import { err, ok, type Result } from "../../foundations/base/mod.ts";
 import { knownAgent } from "../../foundations/cib/mod.ts";
 import { ClusterCopy, paragraph, placementOf, setNodePair } from "../../reports/forecast/mod.ts";
-import type { Facts } from "../../reports/status/mod.ts";
+import { type Facts, isEquipment } from "../../reports/status/mod.ts";
 import {
   doubtsOf,
   firstOf,
@@ -116,7 +116,7 @@ function placesIn(working: WorkingSet, { resources }: Facts): Place[] {
   return resources.flatMap(({ id, agent, cloned, promotable, promotedMax = 1, ofReplica }) => {
     const isSingle = promotable ? promotedMax === 1 : !cloned && !ofReplica;
     const [node] = placement.get(id)?.[promotable ? "promoted" : "nodes"] ?? [];
-    if (node === undefined || !isSingle || agent.startsWith("stonith:")) return [];
+    if (node === undefined || !isSingle || isEquipment(agent)) return [];
     return { name: promotable ? `${id} (promoted)` : id, node, promoted: promotable };
   });
 }

@@ -2,7 +2,13 @@ import { unpackStatus, type WorkingSet } from "../../engine/scheduler/mod.ts";
 import type { LocalTime } from "../../foundations/base/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 import { type PartitionVotes, primitivesMeant } from "../../reports/forecast/mod.ts";
-import { type Facts, type Finding, factsOf, isOnlineAndManaged } from "../../reports/status/mod.ts";
+import {
+  type Facts,
+  type Finding,
+  factsOf,
+  isEquipment,
+  isOnlineAndManaged,
+} from "../../reports/status/mod.ts";
 
 /** The cluster as one node sees it at one moment. */
 export interface Snapshot {
@@ -38,7 +44,7 @@ export function isInStandby({ nodes }: Facts, node: string): boolean {
 export function runningIn({ facts, working }: Snapshot, except: readonly string[] = []): string[] {
   const spared = primitivesMeant(working, except).map(({ xml }) => xml.id);
   return facts.resources.flatMap(({ id, agent, instances }) =>
-    agent.startsWith("stonith:") || spared.includes(id) || instances.length === 0 ? [] : id,
+    isEquipment(agent) || spared.includes(id) || instances.length === 0 ? [] : id,
   );
 }
 

@@ -1,7 +1,7 @@
 export { priorityLeadMs } from "./actions/fence-node.ts";
 export { wouldFence } from "./actions/fencing.ts";
 export { nextTryS } from "./assign/avoided-nodes.ts";
-export { thresholdReached } from "./assign/criteria.ts";
+export { applyNodeCriteria, thresholdReached } from "./assign/criteria.ts";
 export { unpackConstraints } from "./constraints/unpack.ts";
 export { CORRECTIONS, type Rules, rulesOf } from "./corrections.ts";
 export { carryDigests, carryMatchingDigests, replaceDigests } from "./digests/carry-digests.ts";

@@ -60,6 +60,9 @@ export function avoidAttribute(kind: CheckKind, resource: string): string {
 /** The value of that attribute. Nodes of 0.5.0 also write others, to ask for a move on a guess; those are ignored. */
 export const AVOID_MARK = "0";
 
+/** Is set on a remote node whose daemon or connection host makes no checks, while there are any to make. */
+export const UNCHECKED_ATTRIBUTE = "#unchecked";
+
 export function parseCheckAttribute(
   name: string,
 ): { isReport: boolean; kind: CheckKind; resource: string } | null {

@@ -46,6 +46,7 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "network-check-remedy": "请检查 {node} 的线缆、交换机和网关",
   "explain.avoided.network": "它避开此节点，因为此节点失去了 '{resource}' 所在的网络",
   "explain.avoided.service": "它避开此节点，因为 '{resource}' 在此未通过健康检查",
+  "explain.avoided.unchecked": "它避开此节点，因为此节点无法执行 '{resource}' 的检查",
   "explain.avoided.start": "它避开此节点，因为 '{resource}' 曾在此启动失败",
   "explain.avoided.failures": "它避开此节点，因为 '{resource}' 在此的失败计数为 {count}",
   "explain.service-check-fails": "它在 {node} 上未通过健康检查：{why}。",
@@ -70,10 +71,10 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "check-unusable.next": "请更正该检查；参见 'muster help health-checks'。",
   "check-not-run-remote.text": "{subject} 运行在一个不执行其健康检查的远程节点上",
   "check-not-run-remote.next":
-    "如果它在该节点上挂起，不会被发现，客户端也得不到响应。请不要让它或它的地址运行在该节点上，或确认此发现。",
+    "如果它在该节点上挂起，不会被发现。请在该节点和所有集群节点上运行 muster 0.8.0 或更高版本，或不要让该服务运行在该节点上。",
   "check-not-run.text": "并非每个节点都执行 {subject} 的检查",
   "check-not-run.next":
-    "刚启动的节点会在几秒内报告。只有运行 muster 0.5.0 或更高版本的集群节点才执行这些检查，follow-check 需要 0.6.0。",
+    "刚启动的节点会在几秒内报告。客户机和 bundle 不执行检查。集群节点需要 muster 0.5.0，follow-check 需要 0.6.0。",
   "network-lost.text": "地址 {subject} 所在的节点失去了它的网络",
   "network-lost.next": "请检查线缆、交换机和网关。一旦有允许运行它的节点连通该网络，地址就会迁移。",
   "network-lost-on.text": "有节点失去了地址 {subject} 所在的网络",

@@ -52,6 +52,7 @@ export const ENGLISH_HEALTH = {
   "explain.avoided.network": "it avoids this node, which has lost the network of '{resource}'",
   "explain.avoided.service":
     "it avoids this node, where '{resource}' has not passed its health check",
+  "explain.avoided.unchecked": "it avoids this node, which cannot make the check of '{resource}'",
   "explain.avoided.start": "it avoids this node, where '{resource}' has failed to start",
   "explain.avoided.failures": "it avoids this node, where '{resource}' has the fail count {count}",
   "explain.service-check-fails": "It does not pass its health check on {node}: {why}.",
@@ -79,10 +80,10 @@ export const ENGLISH_HEALTH = {
   "check-not-run-remote.text":
     "{subject} runs on a remote node that does not make its health check",
   "check-not-run-remote.next":
-    "If it hangs there, nothing notices, and its clients get no answer. Keep it or its address off that node, or acknowledge this finding.",
+    "If it hangs there, nothing notices. Run muster 0.8.0 or later on that node and on all cluster nodes, or keep the service off that node.",
   "check-not-run.text": "Not every node makes the check of {subject}",
   "check-not-run.next":
-    "A node that has just started reports within seconds. Only cluster nodes with muster 0.5.0 or later make these checks, and follow-check needs 0.6.0.",
+    "A node that has just started reports within seconds. Guests and bundles make no checks. A cluster node needs muster 0.5.0, and 0.6.0 for follow-check.",
   "network-lost.text": "{subject} is on a node that has lost its network",
   "network-lost.next":
     "Check the cables, the switch and the gateway. The address moves as soon as a node that may run it has the network.",

@@ -21,6 +21,7 @@ import {
 import {
   addressesOnLink,
   endsOf,
+  isEquipment,
   loseNetwork,
   predictSplit,
   spareLinks,
@@ -119,7 +120,7 @@ export class Simulator {
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
     const helpers = cluster.state.resources.filter(
-      ({ agent, ofReplica }) => /^(stonith:|ocf:pacemaker:remote$)/.test(agent) || ofReplica,
+      ({ agent, ofReplica }) => isEquipment(agent) || ofReplica,
     );
     this.#applications = new Set(cluster.state.resources.map(({ id }) => id));
     for (const { id } of helpers) this.#applications.delete(id);

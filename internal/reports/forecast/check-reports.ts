@@ -6,11 +6,14 @@ import {
   healthCheckOf,
   reachAttribute,
   reportAttribute,
+  UNCHECKED_ATTRIBUTE,
 } from "../../foundations/cib/mod.ts";
 
 export interface CheckReport extends Pick<Report, "state" | "miss" | "spared"> {
   check: CheckKind;
   node: string;
+  /** A remote node whose daemon or connection host is too old for checks, or is Pacemaker's. */
+  unable?: boolean | undefined;
   /** The service will be restarted, unless it recovers. */
   restart?: { missedForS: number; inS: number } | undefined;
 }
@@ -35,6 +38,7 @@ export function checkReportsOf(
         check,
         node: node.name,
         state: state === "stopped" ? "starting" : state,
+        ...(node.attributes.has(UNCHECKED_ATTRIBUTE) && { unable: true }),
         ...(miss && { miss }),
         ...(spared && { spared }),
         ...(since &&
@@ -46,8 +50,11 @@ export function checkReportsOf(
           }),
       };
     };
-    if (address !== null && (isActive || !node.isRemote)) reports.push(read("network"));
-    const isFollowed = health?.ok === true && health.value.isFollowed && !node.isRemote;
+    // A remote node reports nothing of what is never probed there.
+    const isAsked = (check: CheckKind): boolean =>
+      !node.isRemote || node.attributes.has(reportAttribute(check, configId));
+    if (address !== null && (isActive || isAsked("network"))) reports.push(read("network"));
+    const isFollowed = health?.ok === true && health.value.isFollowed && isAsked("service");
     if (health === null || !(isActive || isFollowed)) continue;
     reports.push({
       ...read("service"),

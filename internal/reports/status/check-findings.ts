@@ -85,11 +85,9 @@ export function* ofChecks(resource: ResourceState, facts?: Facts): Generator<Fin
     id,
     unknown.filter(({ miss }) => miss && !(isAsked && miss.code === "foreign-address")),
   );
-  const isRemote = ({ node }: CheckReport): boolean =>
-    facts?.nodes.some(({ name, type }) => name === node && type === "remote") === true;
   const silent = unknown.filter(({ miss }) => !miss);
-  // A cluster node soon reports by itself. This one may never, and a service that hangs there goes unnoticed.
-  const unwatched = silent.filter((each) => isRemote(each) && each.check === "service");
+  // Any other node soon reports by itself. A service that hangs on this one goes unnoticed.
+  const unwatched = silent.filter(({ unable, check }) => unable && check === "service");
   yield* about("check-not-run-remote", id, unwatched);
   yield* about(
     "check-not-run",

@@ -31,7 +31,7 @@ export * from "./questions.ts";
 export { reachMessage } from "./reach.ts";
 export { replicasBehind } from "./replication.ts";
 export { nounOf } from "./resource-findings.ts";
-export { isSteady, monitorAddition, serves } from "./resources.ts";
+export { isEquipment, isSteady, monitorAddition, serves } from "./resources.ts";
 export { curedIn, resourcesDown } from "./resources-down.ts";
 export { withNodeNames } from "./ring-names.ts";
 export { judgedParts, nodesOf, partsOf, serviceState, stoppedBy } from "./services.ts";

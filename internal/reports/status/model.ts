@@ -124,6 +124,8 @@ export const ResourceState = z
       .describe("It failed under on-fail=ignore, and may be down"),
     multiplyActive: z.boolean().optional().describe("One instance is active on several nodes"),
     cloneMax: z.number().optional(),
+    keptOff: names.optional().describe("The nodes on which this clone is not even probed"),
+    places: z.number().optional().describe("How many copies the other nodes have room for"),
     cloneNodeMax: z.number().optional(),
     promotedMax: z.number().optional(),
     ofReplica: z
@@ -213,6 +215,7 @@ export const ResourceState = z
           node: z.string(),
           state: z.enum(STATES),
           miss: z.object({ code: z.enum(MISSES), detail: z.string() }).optional(),
+          unable: z.boolean().optional().describe("This remote node cannot make checks"),
           spared: z.enum(SPARED).optional().describe("Why a service that fails is not restarted"),
           restart: z
             .object({ missedForS: z.number(), inS: z.number() })

@@ -20,7 +20,10 @@ export function* ofInstances({ nodes }: Facts, resource: ResourceState): Generat
   if (resource.orphaned) yield finding("orphaned", id);
   const unwanted = resource.keptUnpromoted ? serving : instances.length;
   if (resource.disabled && unwanted > 0) yield finding("still-active", id);
-  const hosts = nodes.filter(({ state, type }) => state === "online" && type === "member");
+  const hosts = nodes.filter(
+    ({ name, state, type }) =>
+      state === "online" && type === "member" && !resource.keptOff?.includes(name),
+  );
   if (serving > 0 && instances.length < Math.min(cloneMax ?? 0, hosts.length * cloneNodeMax))
     yield finding("instances-stopped", id);
   const promotions = Math.min(

@@ -16,6 +16,7 @@ import { checkReportsOf, doCommitsWait, pairsOf, reachIn, replicasOf } from "../
 import { failsItsChecks } from "./check-findings.ts";
 import { addressStateOf } from "./link-addresses.ts";
 import type { Instance, ResourceState } from "./model.ts";
+import { excludedNodes } from "./places.ts";
 import { ageOfFailures } from "./progress.ts";
 
 const PENDING: Record<string, Instance["state"]> = {
@@ -32,9 +33,16 @@ export function resourcesOf(working: WorkingSet): ResourceState[] {
   const shown = working.resources
     .flatMap(primitivesOf)
     .filter((each) => !each.orphan || each.activeOn.length > 0);
-  return [...Map.groupBy(shown, (each) => withoutInstance(each.id))].map(([id, copies]) =>
-    resourceState(working, id, copies),
-  );
+  const excluded = excludedNodes(working);
+  return [...Map.groupBy(shown, (each) => withoutInstance(each.id))].map(([id, copies]) => {
+    const top = copies[0]!.top();
+    const keptOff = top.isClone ? excluded(top) : [];
+    const places = (working.nodes.length - keptOff.length) * (top.clone?.nodeMax ?? 1);
+    return {
+      ...resourceState(working, id, copies),
+      ...(keptOff.length > 0 && { keptOff, places }),
+    };
+  });
 }
 
 /** Configured primitives that the scheduler has left out. */
@@ -240,4 +248,9 @@ function stateOn(resource: Resource, node: Node): Instance["state"] {
   const resting =
     role === Role.promoted ? "promoted" : role === Role.unpromoted ? "unpromoted" : "started";
   return PENDING[resource.pendingTask ?? ""] ?? resting;
+}
+
+/** Fence devices and the connections to remote nodes are no services. */
+export function isEquipment(agent: string): boolean {
+  return /^(stonith:|ocf:pacemaker:remote$)/.test(agent);
 }

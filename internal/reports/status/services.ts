@@ -105,11 +105,11 @@ function copiesOf(
 ): Pick<ServiceState, "copies"> {
   const last = programs.findLast(({ ofReplica }) => !ofReplica) ?? programs[0];
   if (kind === "single" || last === undefined) return {};
-  const { instances, replicas = [], cloneMax } = last;
+  const { instances, replicas = [], cloneMax, places = Infinity } = last;
   const works = (each: Instance): boolean =>
     (kind === "cloned" ? serves(each) : isSteady(each.state)) && !failsOn(programs, each.node);
   const running = instances.filter(works).length;
   const inSync = replicas.filter(({ state }) => state === "in-sync").length;
-  const copies = { running, configured: cloneMax ?? running };
+  const copies = { running, configured: Math.min(cloneMax ?? running, places) };
   return { copies: kind === "replicated" ? { ...copies, inSync } : copies };
 }

@@ -1,6 +1,6 @@
 /** Who changed what: the logs tell who and when, the saved configurations what. */
 
-import { followedAddressOf, needsIn } from "../../foundations/cib/mod.ts";
+import { connectsToRemote, followedAddressOf, needsIn } from "../../foundations/cib/mod.ts";
 import { asMessage, distinct, type Message, say, someOf } from "../../foundations/messages/mod.ts";
 import { type Element, parseXml } from "../../foundations/xml/mod.ts";
 import { byTime, is } from "./line.ts";
@@ -34,6 +34,8 @@ export interface Place {
   /** The same for all resources that groups and constraints tie together. */
   family: string;
   isFenceDevice: boolean;
+  /** It connects to a remote node, whose services run on while it moves. */
+  isConnection: boolean;
   /** It is an address whose network every node checks. */
   followsNetwork: boolean;
   isCloned: boolean;
@@ -261,6 +263,7 @@ function placeOf(primitive: Element, earlier: Place | undefined, atMs: number): 
     ids: [primitive.id, ...holders],
     family: holders.at(-1) ?? primitive.id,
     isFenceDevice: primitive.get("class") === "stonith",
+    isConnection: connectsToRemote(primitive),
     followsNetwork: followedAddressOf(primitive) !== null,
     isCloned,
     wasCloned: isCloned || earlier?.wasCloned === true,

@@ -113,8 +113,13 @@ function prolonged(episode: Episode, facts: Facts): Episode[] {
 /** The services that went down from `sinceMs` on, whatever the cause. */
 export function absencesSince(facts: Facts, sinceMs: number): Absence[] {
   const counts = ({ resource, fromMs }: Gap): boolean =>
-    fromMs >= sinceMs && !facts.places.get(resource)?.isFenceDevice;
+    fromMs >= sinceMs && isService(resource, facts);
   return absencesOf(gapsOf(facts).filter(counts), facts);
+}
+
+function isService(resource: string, { places }: Facts): boolean {
+  const place = places.get(resource);
+  return !place?.isFenceDevice && !place?.isConnection;
 }
 
 /** Of what was away and what holds it. A remote node's name is that of its connection. */
@@ -140,7 +145,7 @@ function episodesOf(
   const episodes: Episode[] = [];
   const latest = new Map<string, Episode>();
   for (const gap of gaps) {
-    if (facts.places.get(gap.resource)?.isFenceDevice) continue;
+    if (!isService(gap.resource, facts)) continue;
     const cause = causes.of(gap);
     const endMs = gap.toMs ?? endOfDeleted(gap, facts) ?? Infinity;
     const key = `${isSince(cause, sinceMs)} ${cause.isGuess} ${messageKey(cause.message)}`;

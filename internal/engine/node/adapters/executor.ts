@@ -189,18 +189,20 @@ export class ExecutorAdapter {
         `${parsed.value.get("operation_key")} is not started, because the target of the migration is lost`,
       );
       effects.send({ kind: "acknowledge", transitionKey, ok: false });
-    } else if (target === null || target === options.nodeName) {
-      const carryOut = (isVacant = false): void => {
-        const order = isVacant && parsed.ok ? markedVacant(parsed.value) : xml;
-        this.apply(this.local.execute(order, transitionKey, this.#parts.nowMs));
-      };
-      const start = parsed.ok && addressStartIn(parsed.value);
-      if (!start || !this.#parts.takeovers.holds(start, transitionKey, carryOut)) carryOut();
-    } else if (!remotes.execute(target, xml, transitionKey, notifies)) {
-      effects.log("warning", `this node has no connection to remote node ${target}`);
+      return;
+    }
+    const node = target ?? options.nodeName;
+    const carryOut = (isVacant = false): void => {
+      const order = isVacant && parsed.ok ? markedVacant(parsed.value) : xml;
+      if (node === options.nodeName)
+        return this.apply(this.local.execute(order, transitionKey, this.#parts.nowMs));
+      if (remotes.execute(node, order, transitionKey, notifies)) return;
+      effects.log("warning", `this node has no connection to remote node ${node}`);
       // Notifications cannot fail, and nothing orders them against the move of a connection.
       effects.send({ kind: "acknowledge", transitionKey, ok: notifies });
-    }
+    };
+    const start = parsed.ok && addressStartIn(parsed.value);
+    if (!start || !this.#parts.takeovers.holds(start, node, transitionKey, carryOut)) carryOut();
   }
 
   /** The order has reached only this side of a split: the other would not look for the service. */

@@ -64,7 +64,7 @@ interface Check {
 /** A remote node, which makes its checks for this node to judge. */
 export interface RemotePlace {
   name: string;
-  watch(id: number, watch: OwnWatch | null): void;
+  watch(id: number, watch: Vacancy | Watch | null): void;
   fail(resource: string, failure: HealthFailure | null): void;
   /** The resource has a monitor there whose failure means a restart. */
   isMonitored(resource: string): boolean;
@@ -232,8 +232,14 @@ export class HealthAdapter {
   /** Has the host ask for an address, and gives the id under which it will report. */
   watch(watch: Vacancy | Watch): number {
     const id = ++this.#orders;
-    this.#parts.effects.emit({ type: "health-watch", id, watch });
+    this.setWatch(id, watch);
     return id;
+  }
+
+  /** Null ends it. */
+  setWatch(id: number, watch: Vacancy | Watch | null): void {
+    if (this.#remote !== undefined) this.#remote.watch(id, watch);
+    else this.#parts.effects.emit({ type: "health-watch", id, watch });
   }
 
   #recordKill({ request, execTimeMs }: OperationResult): void {
@@ -260,8 +266,7 @@ export class HealthAdapter {
   sampled(id: number, report: Report): void {
     if (this.#reach?.sampled(id, report)) return;
     const check = this.#checks.values().find(({ order }) => order?.id === id);
-    if (check === undefined)
-      return this.#remote ? undefined : this.#parts.takeovers.answered(id, report);
+    if (check === undefined) return this.#parts.takeovers.answered(this.#node, id, report);
     check.judge.sampled(report, this.#parts.now);
     if (report.state === "passing") this.#tellExecutor(check, null);
     this.#judge(check);
@@ -364,8 +369,7 @@ export class HealthAdapter {
     if (text === (check.order?.text ?? "null")) return;
     const id = check.order?.id ?? ++this.#orders;
     check.order = watch && { id, text };
-    if (this.#remote !== undefined) this.#remote.watch(id, watch);
-    else this.#parts.effects.emit({ type: "health-watch", id, watch });
+    this.setWatch(id, watch);
   }
 
   /** Makes the monitor fail, or with null lets the agent decide alone again. */

@@ -14,12 +14,15 @@ import type { Element } from "../../../foundations/xml/mod.ts";
 import { findNodeState, isZero, showsRunning } from "../../controller/mod.ts";
 import { parseReport, QUESTION_MS, type Report } from "../../health/mod.ts";
 import type { Parts } from "../parts.ts";
+import type { HealthAdapter } from "./health.ts";
 
 /** Switches limit the rate of ARP packets, so only one address is announced in this time. */
 const REMINDER_MS = 2_000;
 
 /** A start that the DC has ordered. The executor does not know of it yet, so it is no reason for a reset. */
 interface Held {
+  /** This node, or a remote node that is connected to it. */
+  node: string;
   address: FollowedAddress;
   transitionKey: string;
   carryOut(isVacant: boolean): void;
@@ -36,8 +39,8 @@ export class Takeovers {
   readonly #parts: Parts;
   /** By resource. */
   readonly #held = new Map<string, Held>();
-  /** What this node has started while another was absent, and still runs. The first is next to be announced. */
-  readonly #taken = new Set<string>();
+  /** What was started while a node was absent, and still runs, with its node. The first is next to be announced. */
+  readonly #taken = new Map<string, string>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -46,28 +49,29 @@ export class Takeovers {
   /** Step 2: whether this start has to wait. If so, it is carried out or declined later. */
   holds(
     { resource, timeoutMs }: { resource: string; timeoutMs: number },
+    node: string,
     transitionKey: string,
     carryOut: Held["carryOut"],
   ): boolean {
     const address = this.#addressOf(resource);
-    if (address === null) return false;
-    if (!this.#mayRunElsewhere(resource)) {
+    if (address === null || !this.#isReached(node)) return false;
+    if (!this.#mayRunElsewhere(resource, node)) {
       // A node that counts as fenced may only be paused, or have been confirmed by mistake.
-      if (this.#isNodeAbsent()) this.#take(resource);
+      if (this.#isNodeAbsent()) this.#take(resource, node);
       return false;
     }
     this.#end(resource, "declined");
     const [members, sinceMs] = [this.#members(), this.#parts.now.monotonicMs];
-    const start = { address, transitionKey, carryOut, members, sinceMs, timeoutMs };
+    const start = { node, address, transitionKey, carryOut, members, sinceMs, timeoutMs };
     this.#held.set(resource, { ...start, watch: null });
     this.review();
     return true;
   }
 
   /** The host has a new result of its questions. */
-  answered(watch: number, { state }: Report): void {
+  answered(node: string, watch: number, { state }: Report): void {
     for (const [resource, held] of this.#held) {
-      if (held.watch !== watch) continue;
+      if (held.node !== node || held.watch !== watch) continue;
       if (state !== "passing") held.obstacle = state === "failing" ? "answered" : "cannot-ask";
       if (this.#goesOn(resource, held) && state === "passing") this.#end(resource, "silent");
     }
@@ -80,16 +84,18 @@ export class Takeovers {
 
   /** Whether the start still depends on the questions. */
   #goesOn(resource: string, held: Held): boolean {
-    const { health, membership, now } = this.#parts;
+    const { membership, now } = this.#parts;
     // Step 4: the order was decided for other members. And a DC that waits for it cannot try a fencing again.
     const isOutdated =
       held.members !== this.#members() ||
+      !this.#isReached(held.node) ||
       membership.quorum?.quorate !== true ||
       now.monotonicMs - held.sinceMs > held.timeoutMs;
     if (isOutdated) return this.#end(resource, "declined");
-    if (!this.#mayRunElsewhere(resource)) return this.#end(resource, "fenced");
+    if (!this.#mayRunElsewhere(resource, held.node)) return this.#end(resource, "fenced");
     // Step 3: a node that has lost this network hears nobody.
-    if (this.#hasNetwork(resource)) {
+    const health = this.#healthOf(held.node);
+    if (health !== undefined && this.#hasNetwork(resource, held.node)) {
       held.watch ??= health.watch({ kind: "vacancy", ...held.address });
       return true;
     }
@@ -99,35 +105,49 @@ export class Takeovers {
   }
 
   #stopAsking(held: Held): void {
-    if (held.watch !== null)
-      this.#parts.effects.emit({ type: "health-watch", id: held.watch, watch: null });
+    if (held.watch !== null) this.#healthOf(held.node)?.setWatch(held.watch, null);
     held.watch = null;
   }
 
+  /** Guests and replicas ask nothing. */
+  #isReached(node: string): boolean {
+    return node === this.#parts.options.nodeName || this.#parts.remoteHealth.has(node);
+  }
+
+  /** Undefined for a remote node that cannot ask. */
+  #healthOf(node: string): HealthAdapter | undefined {
+    const { health, options, remoteHealth } = this.#parts;
+    return node === options.nodeName ? health : remoteHealth.of(node);
+  }
+
   #end(resource: string, outcome: "silent" | "fenced" | "declined"): false {
-    const { effects, now, options } = this.#parts;
+    const { effects, now } = this.#parts;
     const held = this.#held.get(resource);
     if (held === undefined) return false;
     this.#held.delete(resource);
     this.#stopAsking(held);
-    const { obstacle, sinceMs, transitionKey } = held;
+    const { node, obstacle, sinceMs, transitionKey } = held;
     const waitedMs = now.monotonicMs - sinceMs;
-    const wait = { resource, node: options.nodeName, outcome, waitedMs };
+    const wait = { resource, node, outcome, waitedMs };
     effects.record({ kind: "address-awaited", ...wait, ...(obstacle && { obstacle }) });
     if (outcome === "declined") effects.send({ kind: "acknowledge", transitionKey, ok: false });
     else held.carryOut(outcome === "silent");
-    if (outcome !== "declined") this.#take(resource);
+    if (outcome !== "declined") this.#take(resource, node);
     return false;
   }
 
-  #take(resource: string): void {
-    this.#taken.add(resource);
+  #take(resource: string, node: string): void {
+    this.#taken.set(resource, node);
     this.#parts.effects.setTimer("node:reminder", REMINDER_MS);
   }
 
   #isNodeAbsent(): boolean {
-    const { membership, names } = this.#parts;
-    return membership.nodes().length < names.configured.length;
+    const { cib, membership, names } = this.#parts;
+    const isFencedRemote = (state: Element): boolean =>
+      state.get("node_fenced") === "1" && state.get("in_ccm") === "false";
+    return (
+      membership.nodes().length < names.configured.length || statesOf(cib).some(isFencedRemote)
+    );
   }
 
   /**
@@ -147,11 +167,12 @@ export class Takeovers {
   }
 
   /** Step 6: a node that has come, gone or been fenced may have had these addresses for a moment. */
-  announce(resources: Iterable<string> = this.#taken): void {
-    const { effects, executor, health, membership } = this.#parts;
-    for (const resource of resources) {
-      if (executor.local.isStopped(resource)) this.#taken.delete(resource);
-      else if (membership.quorum?.quorate === true) health.announce(resource);
+  announce(taken: Iterable<[resource: string, node: string]> = this.#taken): void {
+    const { effects, executor, membership, options, remotes } = this.#parts;
+    for (const [resource, node] of taken) {
+      const resources = node === options.nodeName ? executor.local : remotes.resourcesOn(node);
+      if (resources?.isStopped(resource) !== false) this.#taken.delete(resource);
+      else if (membership.quorum?.quorate === true) this.#healthOf(node)?.announce(resource);
     }
     if (this.#taken.size > 0) effects.setTimer("node:reminder", REMINDER_MS);
   }
@@ -160,8 +181,8 @@ export class Takeovers {
   remind(): void {
     const [next] = this.#taken;
     if (next === undefined || !this.#isNodeAbsent()) return;
-    this.#taken.delete(next);
-    this.#taken.add(next);
+    this.#taken.delete(next[0]);
+    this.#taken.set(...next);
     this.announce([next]);
   }
 
@@ -173,7 +194,7 @@ export class Takeovers {
   }
 
   /** A node that is lost or unseen may run anything. In a planned move, the stop is recorded before the start is ordered. */
-  #mayRunElsewhere(resource: string): boolean {
+  #mayRunElsewhere(resource: string, node: string): boolean {
     const { cib, membership, names, options } = this.#parts;
     const present = new Set(membership.nodes().map(({ nodeId }) => nodeId));
     const isUnfenced = names.configured.some(
@@ -183,14 +204,13 @@ export class Takeovers {
         findNodeState(cib, uuid)?.get("expected") !== "down",
     );
     // These include the remote nodes.
-    const others = statesOf(cib).filter(({ id }) => id !== String(options.nodeId));
+    const others = statesOf(cib).filter((state) => state.get("uname") !== node);
     return isUnfenced || others.some(runs(resource));
   }
 
-  #hasNetwork(resource: string): boolean {
-    const { attributes, options } = this.#parts;
+  #hasNetwork(resource: string, node: string): boolean {
     const name = reportAttribute("network", resource);
-    const [report] = attributes.query({ name, node: options.nodeName });
+    const [report] = this.#parts.attributes.query({ name, node });
     return parseReport(report?.value ?? "").state !== "failing";
   }
 

@@ -51,6 +51,8 @@ export class Inbox {
     const isStop = operation?.task === "stop" && operation.phase === "ended";
     if (isStop && operation.node !== this.#parts.options.nodeName)
       this.#parts.health.announce(operation.resource);
+    if (isStop) this.#parts.remoteHealth.announce(operation.resource, operation.node);
+    if (result !== undefined) this.#parts.remoteHealth.reviewOlderHosts();
     if (reason === "fenced" || reason === "join") this.#parts.takeovers.announce();
     if (applied.changed) this.#recordChange(reason, applied);
     if (applied.changed) watchers.changed();

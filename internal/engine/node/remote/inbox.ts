@@ -10,7 +10,7 @@ import { RECEIPT } from "./flow.ts";
 import type { RemoteLifecycle } from "./lifecycle.ts";
 import type { RemoteLink } from "./link.ts";
 import { DriverSession } from "./lrmd/driver-session.ts";
-import { type FromRemote, readFromRemote } from "./messages.ts";
+import { type FromRemote, readFromRemote, type ToRemote } from "./messages.ts";
 import type { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
@@ -189,8 +189,8 @@ export class RemoteInbox {
     if (anew) this.#appeared(link, ranOn);
     else this.#resumed(link);
     this.#lifecycle.welcome(link);
-    if (welcome.checks)
-      this.#options.health.connected(link, anew, (message) => this.#output.tell(link, message));
+    const tell = (message: ToRemote): void => this.#output.tell(link, message);
+    this.#options.health.connected(link, anew, welcome.checks ? tell : null);
     for (const result of welcome.failing ?? []) {
       if (!isRecorded(state, result)) this.#operations.result(link, result);
     }

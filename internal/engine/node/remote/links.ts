@@ -1,6 +1,7 @@
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
+import type { LocalResources } from "../history/local-resources.ts";
 import { STARTS } from "../history/running-parameters.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
 import type { NodeEvent } from "../types.ts";
@@ -219,6 +220,12 @@ export class RemoteLinks {
   }
 
   // --- What the other parts of this node ask --------------------------------------------------
+
+  /** Undefined unless that node is driven from here. */
+  resourcesOn(node: string): LocalResources | undefined {
+    const link = this.#links.get(node);
+    return link?.phase === "up" && !link.handedOver ? link.resources : undefined;
+  }
 
   isLost(node: string): boolean {
     const link = this.#links.get(node);

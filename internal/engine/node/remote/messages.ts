@@ -13,7 +13,7 @@ import {
   type OperationResult,
   OpStatus,
 } from "../../executor/mod.ts";
-import type { Watch } from "../../health/mod.ts";
+import type { Vacancy, Watch } from "../../health/mod.ts";
 import { amount, type Fields, type MessageOf, message, reader } from "../message-schema.ts";
 import { failed } from "../tools/asked.ts";
 import { caller } from "../tools/calls.ts";
@@ -91,6 +91,7 @@ const checkTarget = z.union([
 const watch = z
   .discriminatedUnion("kind", [
     z.looseObject({ kind: z.literal("network"), ip: text, peers: z.array(text) }),
+    z.object({ kind: z.literal("vacancy"), ip: text, nic: text }),
     z.looseObject({
       kind: z.literal("service"),
       resource: text,
@@ -100,7 +101,7 @@ const watch = z
       intervalMs: amount,
     }),
   ])
-  .transform((value) => value as unknown as Watch);
+  .transform((value) => value as unknown as Watch | Vacancy);
 
 /** Handed to a tool unread. */
 function forTool<T>() {

@@ -3,7 +3,12 @@
  * or it has failed there too often. Each becomes a ban, unless that would leave some service without a node.
  */
 import { INFINITY_SCORE } from "../../../foundations/base/mod.ts";
-import { AVOID_MARK, avoidAttribute, reportAttribute } from "../../../foundations/cib/mod.ts";
+import {
+  AVOID_MARK,
+  avoidAttribute,
+  reportAttribute,
+  UNCHECKED_ATTRIBUTE,
+} from "../../../foundations/cib/mod.ts";
 import { parseReport } from "../../health/mod.ts";
 import { Role } from "../model/constants.ts";
 import type { Node } from "../model/node.ts";
@@ -20,7 +25,7 @@ const MOST_TRIALS = 32;
 /** The pause after a failed start, before the last node tries again. */
 const RETRY_S = 15;
 /** The gravest first. On a node with a few failures, the service at least runs between them. */
-const CAUSES: Avoidance["cause"][] = ["network", "start", "service", "failures"];
+const CAUSES: Avoidance["cause"][] = ["network", "start", "service", "unchecked", "failures"];
 
 const FOLLOWING = ["follow-network", "follow-check"];
 
@@ -73,6 +78,12 @@ function isAvoidedByCheck(ws: WorkingSet, resource: Resource, node: Node, holds:
   return isMarked(resource, node) && ws.nodes.some((each) => passesOn(resource, each));
 }
 
+/** Whether an address goes by this resource's check. A single service runs where the administrator puts it. */
+function guidesAddress(resource: Resource): boolean {
+  const { meta } = resource;
+  return meta.has("follow-check") || (meta.has("health-check") && resource.top().isClone);
+}
+
 function runsOn(resource: Resource, node: Node): boolean {
   return node.active.some((each) => each.top() === resource.top());
 }
@@ -86,6 +97,9 @@ function* avoidancesOf(ws: WorkingSet, resource: Resource, node: Node): Generato
   const holds = leaving(resource, "service").some((each) => runsOn(each, node));
   if (isAvoidedByCheck(ws, resource, node, holds))
     yield { ...place, cause: "service", isThere: holds };
+  // What is there already stays: an upgrade, or a move of the connection, must not interrupt it.
+  if (node.attributes.has(UNCHECKED_ATTRIBUTE) && guidesAddress(resource) && !holds)
+    yield { ...place, cause: "unchecked", count: 0, isThere: false };
   if (!keepsTrying(resource) || resource.failureIgnored || runsWellOn(resource, node)) return;
   const limits = [
     scoreOf(ws, resource.meta.get("move-after-failures") ?? null, 0),
@@ -164,7 +178,8 @@ export function applyAvoidances(ws: WorkingSet): void {
 /** An unhealthy instance of a clone stays, so that its recovery is seen. What has to be with the clone leaves. */
 function leaving(resource: Resource, cause: Avoidance["cause"]): Resource[] {
   const top = resource.top();
-  if (cause !== "service" || !top.isClone) return [resource.unique ? resource : top];
+  if ((cause !== "service" && cause !== "unchecked") || !top.isClone)
+    return [resource.unique ? resource : top];
   return top.withThis
     .filter(
       ({ score, primaryRole, nodeAttribute }) =>

@@ -14,7 +14,7 @@ export interface FailedOperation {
 export interface Avoidance {
   resource: string;
   node: string;
-  cause: "network" | "service" | "start" | "failures";
+  cause: "network" | "service" | "unchecked" | "start" | "failures";
   /** The resource's fail count there, and when it last failed. */
   count: number;
   lastFailure: number;

@@ -59,8 +59,28 @@ test("the address leaves a remote node that has lost its network", () => {
   expect(holder()).toMatch(/^node\d$/);
 });
 
-test("Pacemaker's daemon is asked for no check", () => {
-  const { cluster } = site("stock");
+test("Pacemaker's daemon is asked for no check, and the address avoids its node", () => {
+  const { cluster, holder } = site("stock");
   expect(status(cluster).match(/name="#check-service-web"/g)).toHaveLength(3);
   expect(cluster.log.filter((line) => line.includes("Dropped"))).toEqual([]);
+  expect([holder(), cluster.world.where("web").length]).toEqual([
+    expect.stringMatching(/^node/),
+    4,
+  ]);
 });
+
+test.each([false, true])(
+  "an early address goes to a remote node only if nobody answers for it (somebody does: %p)",
+  (answers) => {
+    const { cluster, holder } = site("own", "node3");
+    expect(holder()).toBe("node3");
+    cluster.fencing = "fails";
+    // Its kernel goes on answering.
+    if (answers) {
+      cluster.machine("node3").pauseEngine();
+      cluster.ring.partition([[1, 2]]);
+    } else cluster.machine("node3").powerOff();
+    cluster.run(15_000);
+    expect(cluster.world.runs("far1", "address")).toBe(!answers);
+  },
+);

@@ -6,6 +6,7 @@ import {
 } from "../../../../internal/engine/node/mod.ts";
 import { type ClusterReport, readSettings, Watcher } from "../../../../internal/engine/sbd/mod.ts";
 import { ok } from "../../../../internal/foundations/base/mod.ts";
+import { answersFor } from "../address-watch.ts";
 import { SimulatedChecks } from "../clients/checks.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import { queueClock } from "../shared-disks.ts";
@@ -50,10 +51,18 @@ export class RemoteMachine {
     this.powered = true;
     if (this.#daemon !== null) return;
     const [timeoutMs, required] = [this.#watchdogMs, this.#report?.required === true];
-    const { queue, random, world } = this.#cluster;
+    const { machines, queue, random, world } = this.#cluster;
+    const isAnswered = (resource: string): boolean =>
+      machines.some((machine) => answersFor(this.#cluster, machine, resource));
     const checks: SimulatedChecks = new SimulatedChecks(
-      { name: this.name, node: null },
-      { queue, random, world, isAnswered: () => false },
+      {
+        name: this.name,
+        // The checks look up an address's resource in the CIB.
+        get node() {
+          return machines.find(({ node }) => node !== null)?.node ?? null;
+        },
+      },
+      { queue, random, world, isAnswered },
       (id, report) => this.#checks === checks && this.step({ type: "health-sample", id, report }),
     );
     this.#checks = checks;

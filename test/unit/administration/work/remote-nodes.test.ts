@@ -2,6 +2,7 @@
 import { expect, test } from "bun:test";
 import { planOf } from "../../../../internal/administration/rolling/mod.ts";
 import { objections, snapshotOf } from "../../../../internal/administration/work/mod.ts";
+import { setNodePair } from "../../../../internal/reports/forecast/mod.ts";
 import { judge } from "../../../../internal/reports/status/mod.ts";
 import { meta, paperCluster, service, TIME, withRemote } from "../../../harness/paper-cluster.ts";
 import { RUN } from "../../../harness/planned-jobs.ts";
@@ -22,14 +23,31 @@ test("a rolling run says that it leaves the remote node out", () => {
   });
 });
 
-test("a health check that a remote node does not make is a warning", () => {
+test("only a remote node that cannot make a health check gives a warning", () => {
   const paper = withRemote();
   const checked = service("a", meta("health-check=http://localhost/"));
+  const cib = paperCluster({ ...paper, resources: paper.resources.replace(service("a"), checked) });
+  const warnings = () =>
+    judge(snapshotOf(cib, TIME, "node1").facts).findings.filter(
+      ({ kind }) => kind === "check-not-run-remote",
+    );
+  expect(warnings()).toEqual([]);
+  setNodePair(cib, "far", "instance_attributes", "#unchecked", "true");
+  expect(warnings()).toMatchObject([{ severity: "warning", nodes: ["far"] }]);
+});
+
+test("no plan lists a connection as a service", () => {
+  expect(JSON.stringify(planOf(snapshot(), [], RUN))).not.toContain("far moves");
+});
+
+test("a clone lacks no copy on the nodes that it is kept off", () => {
+  const paper = withRemote();
   const { facts } = snapshot({
     ...paper,
-    resources: paper.resources.replace(service("a"), checked),
+    resources: paper.resources.replace(service("a"), `<clone id="c">${service("a")}</clone>`),
+    constraints: `<rsc_location id="l" rsc="c" resource-discovery="never"><rule id="r" score="-INFINITY">
+      <expression id="e" attribute="#uname" operation="ne" value="far"/></rule></rsc_location>`,
   });
-  expect(judge(facts).findings).toContainEqual(
-    expect.objectContaining({ kind: "check-not-run-remote", severity: "warning", nodes: ["far"] }),
-  );
+  expect(facts.services[0]!.copies).toEqual({ running: 1, configured: 1 });
+  expect(judge(facts).findings.map(({ kind }) => kind)).not.toContain("instances-stopped");
 });
