@@ -38,9 +38,14 @@ import {
   surveyNewcomers,
 } from "../../internal/operations/setup/mod.ts";
 import { neededSyncMs } from "../../internal/ring/qdevice/mod.ts";
+import { addRemote } from "./add-remote.ts";
 import { type Members, readMembers, survivalWith } from "./members.ts";
 
 const OPTIONS = {
+  remote: {
+    type: "boolean",
+    description: "make it a remote node, which runs services and has no vote",
+  },
   watchdog: {
     type: "string",
     valueHint: "PATH",
@@ -69,16 +74,27 @@ async function addNode(options: Given<typeof OPTIONS>): Promise<number> {
   const members = await readMembers();
   const { fencing } = members;
   const provesWatchdogs = options["prove-watchdog"] === true;
+  const env = makeEnvironment();
+  const askPassword = async (): Promise<string> => {
+    const password = await passwordOf(env, options["password-file"]);
+    if (password !== "") return password;
+    throw new UsageError(
+      "give the password of hacluster on standard input, or with --password-file",
+    );
+  };
+  if (options.remote)
+    return addRemote(members, {
+      ...options,
+      node,
+      watchdog: options.watchdog,
+      provesWatchdog: provesWatchdogs,
+      password: askPassword,
+    });
   if (provesWatchdogs && fencing.kind !== "watchdog")
     throw new UsageError("--prove-watchdog is for fencing by watchdog alone");
   const misfits = [...clusterProblems(members, node)];
   if (misfits.length > 0) return refuse("node add", misfits);
-  const env = makeEnvironment();
-  const password = await passwordOf(env, options["password-file"]);
-  if (password === "")
-    throw new UsageError(
-      "give the password of hacluster on standard input, or with --password-file",
-    );
+  const password = await askPassword();
   out(`Examining ${name}...\n`);
   const watchdog = options.watchdog ?? members.watchdog ?? null;
   const asked = {

@@ -23,6 +23,7 @@ import {
   surveyNewcomers,
 } from "../../internal/operations/setup/mod.ts";
 import { readMembers, survivalWith, takingOut } from "./members.ts";
+import { removeRemote } from "./remove-remote.ts";
 
 const OPTIONS = {
   arbitrator: {
@@ -46,6 +47,10 @@ async function removeNode(options: Given<typeof OPTIONS>): Promise<number> {
   const arbitrator = options.arbitrator === undefined ? null : machineOf(options.arbitrator);
   const members = await readMembers();
   const { conf, fencing, self } = members;
+  if (members.now.facts.nodes.some((node) => node.name === name && node.type === "remote")) {
+    if (arbitrator) throw new UsageError("a remote node has no vote; leave out --arbitrator");
+    return removeRemote(members, name, options);
+  }
   const step = takingOut(members, name);
   const staying = conf.nodes.filter((node) => node.name !== name);
   if (arbitrator && conf.quorum.device)

@@ -89,6 +89,13 @@ async function run(...argv: string[]): Promise<string | null> {
   return code === 0 ? null : stderr.trim().replaceAll("\n", " ") || `exit code ${code}`;
 }
 
+/** A remote node has no corosync.conf. */
+function turnCluster(verb: "start" | "stop"): Promise<string | null> {
+  return existsSync(Paths.corosyncConf)
+    ? run("pcs", "cluster", verb)
+    : run("systemctl", verb, "pacemaker_remote");
+}
+
 function readNote(): Note | null {
   try {
     return Note.parse(JSON.parse(readFileSync(NOTE, "utf8")));
@@ -112,8 +119,8 @@ function thisMachine(): Machine {
       else disk.remove(Paths.rollingTurn);
     },
     runScript: async (name) => scriptFault(name) ?? runScript(name),
-    stopCluster: () => run("pcs", "cluster", "stop"),
-    startCluster: () => run("pcs", "cluster", "start"),
+    stopCluster: () => turnCluster("stop"),
+    startCluster: () => turnCluster("start"),
     async reboot() {
       const failure = await run("systemctl", "reboot");
       if (failure === null) await Bun.sleep(SHUTDOWN_MS);

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { WatchdogProof } from "../../engine/sbd/mod.ts";
 
 /** The ring has one UDP port for each network, counted from `ring`. */
-export const PORTS = { pcsd: 2224, arbitrator: 5403, ring: 5405 } as const;
+export const PORTS = { pcsd: 2224, remote: 3121, arbitrator: 5403, ring: 5405 } as const;
 
 export type Fencing =
   /** `stateless`: a pair that has no fencing by choice, and so runs nothing with data. */

@@ -83,3 +83,4 @@ export { parseRule } from "./rule/parse.ts";
 export { appendRule } from "./rule/store.ts";
 export { ruleToText } from "./rule/text.ts";
 export { lostFencing } from "./stonith/lost-fencing.ts";
+export { printSbdConfig } from "./stonith/sbd-config.ts";

@@ -28,20 +28,23 @@ interface Place {
   promoted: boolean;
 }
 
-/** Without `names`, for all cluster nodes. The error says why the run must not begin. */
+/** Without `names`, for all cluster nodes, and no remote node. The error says why the run must not begin. */
 export function planOf(
   now: Snapshot,
   names: readonly string[],
   { action, script, expendable }: Settings,
 ): Result<{ order: string[]; lines: string[] }> {
   const { nodes, resources } = now.facts;
-  const members = nodes.filter(({ type }) => type === "member").map(({ name }) => name);
-  const stranger = names.find((name) => !members.includes(name));
+  const namesOf = (kind: string): string[] =>
+    nodes.flatMap(({ name, type }) => (type === kind ? name : []));
+  const [members, remotes] = [namesOf("member"), namesOf("remote")];
+  const all = [...members, ...remotes];
+  const stranger = names.find((name) => !all.includes(name));
   if (stranger !== undefined)
-    return err(`'${stranger}' is not a cluster node; those are ${members.join(", ")}`);
+    return err(`'${stranger}' is not a cluster node; those are ${all.join(", ")}`);
   const unknown = unknownAmong(expendable, now);
   if (unknown !== null) return err(unknown);
-  const chosen = members.filter((name) => names.length === 0 || names.includes(name));
+  const chosen = names.length === 0 ? members : all.filter((name) => names.includes(name));
   for (const node of chosen) {
     const why = firstOf(objections(now, { kind: "drain", node, expendable }));
     if (why !== null) return err(why);
@@ -52,13 +55,15 @@ export function planOf(
   const locking = resources.filter(
     ({ agent, promotable }) => promotable && knownAgent(agent).locksPrimaryOut,
   );
-  const leftOut = nodes.flatMap(({ name, type }) => (type === "remote" ? name : []));
+  const leftOut = remotes.filter((name) => !chosen.includes(name));
   const lines = [
     `Each node in turn goes into standby,${runs} ${restarts}, and returns:`,
     ...turns.map(
       ({ node, moves }, at) => `  ${at + 1}. ${node}: ${moves.join("; ") || "no service moves"}`,
     ),
-    ...(leftOut.length > 0 ? [`Remote nodes are left out: ${leftOut.join(", ")}.`] : []),
+    ...(leftOut.length > 0
+      ? [`Remote nodes are left out unless you name them: ${leftOut.join(", ")}.`]
+      : []),
     ...paragraph("The plan cannot know:", [...doubtsOf(now, runningIn(now))]),
     ...locking.map(
       ({ id }) =>

@@ -1,3 +1,3 @@
 /** What a machine answers when `muster init` examines it. */
 export { machineReport, watchdogReport } from "./machine.ts";
-export { knock, tryPorts } from "./ports.ts";
+export { isFiltered, knock, tryPorts } from "./ports.ts";

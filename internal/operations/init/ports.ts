@@ -90,6 +90,21 @@ async function reach(from: string, to: string, port: number): Promise<PortReport
   return (await repeat(connects)) ? [] : [{ protocol: "tcp", port, from, to }];
 }
 
+/** Whether a port neither takes a connection nor refuses it. A firewall that answers as the machine would goes unnoticed. */
+export function isFiltered(to: string, port: number): Promise<boolean> {
+  return new Promise((done) => {
+    const socket = connect(port, to, () => end(false)).on("error", (error: NodeJS.ErrnoException) =>
+      end(error.code !== "ECONNREFUSED"),
+    );
+    const timer = setTimeout(() => end(true), LIMIT_MS);
+    function end(isSo: boolean): void {
+      clearTimeout(timer);
+      socket.destroy();
+      done(isSo);
+    }
+  });
+}
+
 /** If the port is taken, an arbitrator already answers there. */
 async function standInForArbitrator(nodes: number): Promise<PortReport> {
   let awaited = nodes;

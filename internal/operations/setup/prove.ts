@@ -1,9 +1,10 @@
 /** Lets the watchdog of a machine expire, and waits until that machine can tell how long it took. */
 
 import { WatchdogReport, WORKING_WATCHDOG } from "../../administration/init/mod.ts";
-import { explainFailure, type NodeAccess } from "../../administration/pcs/mod.ts";
+import type { NodeAccess } from "../../administration/pcs/mod.ts";
 import { out } from "../../command-support/program/mod.ts";
 import { err, ok, type Result } from "../../foundations/base/mod.ts";
+import { callNode } from "./remote.ts";
 
 /** Servers with much memory take minutes to boot. */
 const RETURN_MS = 900_000;
@@ -11,11 +12,8 @@ const BEGIN_MS = 120_000;
 const ASK_MS = 30_000;
 const PAUSE_MS = 3_000;
 
-async function call(access: NodeAccess, name: string, route: string): Promise<Result<string>> {
-  const host = (await access.known()).get(name);
-  if (host === undefined) return err(`${name} is not known to pcs: run 'pcs host auth ${name}'`);
-  const answer = await access.call(host, route, { question: "{}" }, ASK_MS);
-  return answer.ok ? ok(answer.body) : err(explainFailure(name, answer));
+function call(access: NodeAccess, name: string, route: string): Promise<Result<string>> {
+  return callNode(access, name, route, { question: "{}" }, ASK_MS);
 }
 
 export async function watchdogOf(

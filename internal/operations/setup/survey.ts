@@ -21,7 +21,7 @@ import type { KnownHost, NodeAccess } from "../../administration/pcs/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../engine/sbd/mod.ts";
 import { skewOf } from "../../foundations/base/mod.ts";
 import type { PortQuestion } from "../../reports/status/mod.ts";
-import { knock, machineReport } from "../init/mod.ts";
+import { isFiltered, knock, machineReport } from "../init/mod.ts";
 
 const LOGIN_MS = 15_000;
 
@@ -103,18 +103,8 @@ export async function surveyNewcomers(
   password: string,
   self: Wishes["nodes"][number],
 ): Promise<Survey> {
-  const { here, tryPorts, ...found } = await examine(access, asked, password);
-  const { wishes, machines, problems } = found;
-  const stage = stageOf(asked, machines, null);
-  problems.push(
-    ...newNodeProblems(
-      wishes,
-      machines,
-      stage,
-      here,
-      asked.fencing.kind === "disks" ? asked.fencing.disks : [],
-    ),
-  );
+  const { tryPorts, ...found } = await examineNewcomers(access, asked, password);
+  const { wishes, problems } = found;
   for (const { name, addresses } of problems.length === 0 ? wishes.nodes : []) {
     using _knocking = knock(self.addresses, addresses);
     const closed = await tryPorts(name, {
@@ -124,6 +114,31 @@ export async function surveyNewcomers(
     });
     problems.push(...portProblems({ ...wishes, nodes: [...wishes.nodes, self] }, closed));
   }
+  return found;
+}
+
+/** For a machine that is to be a remote node. Its daemon does not listen yet, so only a firewall can be found. */
+export async function surveyRemote(
+  access: NodeAccess,
+  asked: Wishes,
+  password: string,
+): Promise<Survey> {
+  const { tryPorts: _, ...found } = await examineNewcomers(access, asked, password);
+  const [to] = found.wishes.nodes[0]!.addresses;
+  if (found.problems.length > 0 || !(await isFiltered(to!, PORTS.remote))) return found;
+  const closed = { protocol: "tcp", port: PORTS.remote, from: "this node", to: to! } as const;
+  return { ...found, problems: portProblems(found.wishes, [closed]) };
+}
+
+async function examineNewcomers(
+  access: NodeAccess,
+  asked: Wishes,
+  password: string,
+): Promise<Survey & Pick<Examined, "tryPorts">> {
+  const { here, ...found } = await examine(access, asked, password);
+  const stage = stageOf(asked, found.machines, null);
+  const disks = asked.fencing.kind === "disks" ? asked.fencing.disks : [];
+  found.problems.push(...newNodeProblems(found.wishes, found.machines, stage, here, disks));
   return { ...found, stage };
 }
 

@@ -151,10 +151,11 @@ async function remoteGuide(): Promise<string[]> {
   const faults = await read("remote-nodes", machines(["far1", "node4"]), {
     sections: /a remote node$/,
     rules: {
-      "pcs host auth": AUTH,
+      "muster node add": { add: "--yes <<<lab" },
       grep: { skip: "the node has come online" },
       "systemctl stop": { nodes: ["node4"] },
-      "pcs cluster node remove-remote": {
+      "muster node remove": {
+        add: "--yes",
         async before() {
           must("node4", "systemctl start pacemaker_remote");
           await until("node4 is back", () => /RemoteOnline/.test(must("node1", "pcs status")), 90);

@@ -82,10 +82,15 @@ export const CLUSTERS: Cluster[] = [
 /** The machines that run services. */
 export const nodesOf = ({ members, remotes = [] }: Cluster): string[] => [...members, ...remotes];
 
-/** By remote-nodes.md, with the watchdog of fencing.md. */
+/** By remote-nodes.md. A release without `--remote` gets the steps of its own manual. */
 async function addRemotes(world: World): Promise<void> {
+  const isNew = (await world.type("node1", "muster node add --help")).out.includes("--remote");
   await world.must("node1", "grep -v ^SBD_OPTS /etc/default/sbd >/lab/sbd");
   for (const node of world.cluster.remotes!) {
+    if (isNew) {
+      await world.must("node1", `echo lab | muster node add ${node} --remote --yes`);
+      continue;
+    }
     await world.must(node, "cp /lab/sbd /etc/default/sbd; systemctl -q enable sbd_remote");
     await world.must(
       "node1",

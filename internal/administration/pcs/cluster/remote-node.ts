@@ -4,6 +4,7 @@ import { IdProvider, idTaken } from "../cib/ids.ts";
 import { applyRemoval, planRemoval, removalReports } from "../cib/remove.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
+import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
@@ -22,6 +23,7 @@ import {
 import { stopFirst } from "../resource/remove.ts";
 import { allowStopOptions } from "../resource/stop-options.ts";
 import { expectState } from "../resource/wait.ts";
+import { unfenceableRemote } from "../stonith/lost-fencing.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
   addedNode,
@@ -70,6 +72,8 @@ export async function nodeAddRemote(
     force: options.force,
     type: "resource",
   });
+  if (context.cibIsInEffect)
+    context.report.all(unfenceableRemote(cib, node, localNow(context.env)));
   await addedNode(context, node, options);
   await context.pushCib(wait);
   if (wait >= 0) await expectState(context, [node], true);

@@ -1,4 +1,5 @@
 import {
+  devicesOf,
   othersCanFence,
   outOfReach,
   readConfiguration,
@@ -45,4 +46,21 @@ export function lostFencing(
     othersCanFence(cib, node, members, localDate(time));
   const lost = names.filter((node) => !isReached(after, node) && isReached(before, node));
   return lost.length === 0 ? [] : [warning(english(outOfReach(lost)))];
+}
+
+/** The warning for a new remote node that no device knows. Whether it has a watchdog shows only once it is connected. */
+export function unfenceableRemote(cib: Element, node: string, time: LocalTime): Report[] {
+  const date = localDate(time);
+  const { clusterDevices, watchdog } = readConfiguration(cib, "", date, supposedWatchdog(true));
+  const devices = devicesOf(clusterDevices, node).filter(({ agent }) => agent !== "fence_watchdog");
+  if (!propertiesAt(cib, date).get("stonith-enabled") || devices.length > 0) return [];
+  const remedy =
+    watchdog === null
+      ? "Create a device for it with 'pcs stonith'"
+      : "It needs no device if SBD runs there; 'muster node add --remote' sets that up";
+  return [
+    warning(
+      `No fence device can fence '${node}', so its loss would keep resources from starting on all nodes. ${remedy}`,
+    ),
+  ];
 }

@@ -60,7 +60,7 @@ const Actions = z.record(
   z.string(),
   z.object({
     type: z.literal("service_command"),
-    service: z.enum(["pacemaker_remote", "booth", "pacemaker", "corosync", "sbd"]),
+    service: z.enum(["pacemaker_remote", "booth", "pacemaker", "corosync", "sbd", "sbd_remote"]),
     command: z.enum(["start", "stop", "enable", "disable"]),
   }),
 );

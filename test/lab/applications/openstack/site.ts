@@ -71,9 +71,10 @@ async function addComputeNode(stack: string): Promise<void> {
   if (stack === "reference") return;
   lab("add", `cloud-${stack}`);
   must("node4", "echo hacluster:lab | chpasswd; systemctl -q enable --now pcsd");
+  must("node1", "pcs stonith create fence-compute fence_lab pcmk_host_list=node4");
   await followOn("openstack", {
     sections: /^Add compute/,
-    rules: { "pcs host auth": { add: "-u hacluster -p lab", before: () => Bun.sleep(2000) } },
+    rules: { "muster node add": { add: "--yes <<<lab", before: () => Bun.sleep(2000) } },
   });
 }
 

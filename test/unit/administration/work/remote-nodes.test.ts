@@ -19,8 +19,18 @@ test("a remote node can stop if its services can move: its connection is no serv
 
 test("a rolling run says that it leaves the remote node out", () => {
   expect(planOf(snapshot(), [], RUN)).toMatchObject({
-    value: { lines: expect.arrayContaining(["Remote nodes are left out: far."]) },
+    value: {
+      lines: expect.arrayContaining(["Remote nodes are left out unless you name them: far."]),
+    },
   });
+});
+
+test("a remote node has its turn only if it is named", () => {
+  const orders = [[], ["far"]].map((names) => planOf(snapshot(), names, RUN));
+  expect(orders).toMatchObject([
+    { value: { order: expect.not.arrayContaining(["far"]) } },
+    { value: { order: ["far"] } },
+  ]);
 });
 
 test("only a remote node that cannot make a health check gives a warning", () => {
