@@ -199,6 +199,11 @@ export function isConnection(agent: AgentId): boolean {
   return agent.class === "ocf" && agent.provider === "pacemaker" && agent.type === "remote";
 }
 
+/** Fence devices and connections are no services, and end with their engine. */
+export function isService(agent: AgentId): boolean {
+  return agent.class !== "stonith" && !isConnection(agent);
+}
+
 function connectionOperation(
   request: OperationRequest,
 ): Extract<ExecutorEffect, { type: "remote" }>["operation"] {

@@ -20,6 +20,7 @@ export {
   changesState,
   isAddedByCluster,
   isConnection,
+  isService,
   isTrigger,
   keepsItsTime,
   unitName,

@@ -17,6 +17,7 @@ import {
   changesState,
   isAddedByCluster,
   isConnection,
+  isService,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -157,7 +158,7 @@ export class StrayCopies {
 
 /** A stop is none of these, and may be repeated by a next DC after it has succeeded. */
 export function bringsUp(request: OperationRequest): boolean {
-  return changesState(request) && request.action !== "stop" && request.agent.class !== "stonith";
+  return changesState(request) && request.action !== "stop" && isService(request.agent);
 }
 
 /**

@@ -64,6 +64,7 @@ export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> =
   "forecast.reset-for.not-stopped":
     "由于维护模式、is-managed=false 或停止失败，集群不会停止 {resources}",
   "forecast.reset-for.policy": "no-quorum-policy 要求如此",
+  "forecast.reset-for.remote": "没有集群，远程节点无法停止其服务",
   "forecast.reset-for.slow-stops":
     "根据最近记录的时间，停止 {resources} 所需的时间接近或超过看门狗的超时",
   "forecast.switch-restart-resets": "失去法定人数（例如交换机重启）会导致 {nodes} 被复位：{why}",

@@ -69,6 +69,7 @@ export const ENGLISH_FORECASTS = {
   "forecast.reset-for.not-stopped":
     "the cluster would not stop {resources}, because of maintenance, is-managed=false or a failed stop",
   "forecast.reset-for.policy": "no-quorum-policy asks for that",
+  "forecast.reset-for.remote": "a remote node cannot stop its services without the cluster",
   "forecast.reset-for.slow-stops":
     "by their last recorded times, the stops of {resources} take about as long as the watchdog's timeout, or longer",
   "forecast.switch-restart-resets":

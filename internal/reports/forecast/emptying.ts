@@ -6,6 +6,7 @@ import {
   schedulerInput,
   stopsWithoutQuorum,
 } from "../../engine/controller/mod.ts";
+import { checkedWatchdogs } from "../../engine/fencer/mod.ts";
 import { LEASE_ATTRIBUTE } from "../../engine/sbd/mod.ts";
 import {
   lookOf,
@@ -14,7 +15,7 @@ import {
   schedule,
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
-import { statesOf } from "../../foundations/cib/mod.ts";
+import { historiesOf, isGuest, statesOf } from "../../foundations/cib/mod.ts";
 import { type Message, nameList, say } from "../../foundations/messages/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 import { timesTaken } from "./results.ts";
@@ -22,7 +23,7 @@ import { type OrderedAction, walkGraph } from "./walk.ts";
 
 /** What keeps a node from proving that it is empty. */
 interface ResetCause {
-  kind: "policy" | "not-stopped" | "dlm" | "migration" | "slow-stops";
+  kind: "policy" | "not-stopped" | "dlm" | "migration" | "slow-stops" | "remote";
   resources: string[];
 }
 
@@ -69,7 +70,7 @@ function emptyingOf(
     .filter(({ action }) => action.operation === "stop" && action.node === name)
     .flatMap(({ action }) => [action.resource?.id, action.resource?.longId]);
   const staying = (working.nodesByName.get(name)?.active ?? []).filter(
-    (each) => !each.fenceDevice && !stopped.includes(each.id),
+    (each) => !each.fenceDevice && !each.isConnection && !stopped.includes(each.id),
   );
   return {
     staying: [...new Set(staying.map(({ configId }) => configId))],
@@ -101,26 +102,34 @@ function alone(cib: Element, nodeId: string): Element {
   for (const state of statesOf(copy))
     if (state.id !== nodeId && !isZero(state.get("crmd")))
       state.set("in_ccm", "0").set("crmd", "0").set("join", "down");
+  // The node gives up its connections to the remote nodes, which are out of reach too.
+  for (const history of statesOf(copy).flatMap((state) => historiesOf(state)))
+    if (history.get("type") === "remote" && !isGuest(cib, history.id)) history.remove();
   return copy;
 }
 
-/** The nodes with a lease that would be reset if each were alone, by cause. */
+/** The nodes with a lease, and the remote nodes with a watchdog, that would be reset if each were alone, by cause. */
 export function switchRestartResets(
   working: WorkingSet,
   watchdogMs?: number,
 ): { kind: ResetCause["kind"]; nodes: string[]; resources: string[]; text: Message }[] {
-  const members = working.nodes.filter((node) => node.online && hasLease(node));
-  // A single node keeps its quorum.
-  const causes = (working.nodes.length < 2 ? [] : members).flatMap((node) => {
-    const cause = resetCause(working, node, watchdogMs);
+  const checked = checkedWatchdogs(working.cib);
+  const causeOf = (node: Node): ResetCause | null => {
+    if (node.isRemote) return checked.has(node.name) ? { kind: "remote", resources: [] } : null;
+    // A single node keeps its quorum.
+    const hasPeers = working.nodes.some((other) => other !== node && !other.isRemote);
+    return hasPeers && hasLease(node) ? resetCause(working, node, watchdogMs) : null;
+  };
+  const causes = working.nodes.flatMap((node) => {
+    const cause = node.online ? causeOf(node) : null;
     return cause === null ? [] : { ...cause, node: node.name };
   });
   return [...Map.groupBy(causes, ({ kind }) => kind)].map(([kind, all]) => {
     const nodes = all.map(({ node }) => node);
     const resources = [...new Set(all.flatMap((each) => each.resources))];
     const why =
-      kind === "policy"
-        ? say("forecast.reset-for.policy")
+      kind === "policy" || kind === "remote"
+        ? say(`forecast.reset-for.${kind}`)
         : say(`forecast.reset-for.${kind}`, { resources: nameList(resources) });
     const text = say("forecast.switch-restart-resets", { nodes: nameList(nodes), why });
     return { kind, nodes, resources, text };

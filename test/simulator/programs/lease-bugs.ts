@@ -190,4 +190,15 @@ export const LEASE_BUGS: readonly Bug[] = [
     to: "",
     test: [LEASE, "halt all"],
   },
+  {
+    name: "empty-host-keeps-its-remote-node-alive",
+    step: "lease 10",
+    file: "engine/node/adapters/remotes.ts",
+    from: "if (parts.lease.isInEffect && !parts.lease.isHeld) return false;",
+    to: "",
+    also: [
+      { file: "engine/node/watchdog/living-on.ts", from: "remotes.letGo(true, forget);", to: "" },
+    ],
+    test: ["simulator/tests/remote/living-host", "step 10"],
+  },
 ];

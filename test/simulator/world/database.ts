@@ -119,7 +119,9 @@ export class Database extends Servers<DatabaseHost> {
     this.nodes = cluster.machines.map((machine) => new DatabaseHost(this, cluster, machine));
     this.createOn(this.node(first));
     cluster.world.realAgents.set(POSTGRES, this.#run);
-    cluster.world.onPowerOff.push((name) => this.node(name).powerOff());
+    cluster.world.onPowerOff.push((name) =>
+      this.nodes.find((each) => each.name === name)?.powerOff(),
+    );
     const tick = (): void => {
       for (const { name, server } of this.nodes) if (server) server.isDeaf = this.lagging.has(name);
       if (this.tick()) this.acknowledgedMs = cluster.elapsedMs;

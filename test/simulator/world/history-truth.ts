@@ -44,10 +44,12 @@ export class HistoryTruth {
       const node = state.get("uname") ?? "";
       const history = state.first("lrm");
       if (history === null || history === this.#read.get(node)) continue;
+      if (this.#cluster.world.apart.has(node)) continue;
       this.#read.set(node, history);
       for (const resource of history.descendants("lrm_resource")) {
-        // Devices are no agents of the simulated machines.
-        if (resource.get("class") !== "stonith") this.#compare(node, resource);
+        // Devices and connections are no agents of the simulated machines.
+        if (resource.get("class") !== "stonith" && resource.get("type") !== "remote")
+          this.#compare(node, resource);
       }
     }
   }

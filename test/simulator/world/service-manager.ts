@@ -108,7 +108,7 @@ function resourceOf({ unit }: UnitRun): string {
   return unit.replace(/\.service$/, "");
 }
 
-function asAgentRun(call: UnitRun): AgentRun {
+export function asAgentRun(call: UnitRun): AgentRun {
   const { operation, timeoutMs } = call;
   const env = {
     OCF_RESOURCE_INSTANCE: resourceOf(call),

@@ -101,6 +101,8 @@ export class World {
   agentsReload = false;
   /** Told of every operation. */
   readonly listeners: ((deed: Deed) => void)[] = [];
+  /** By node: told of the operations there in place of the listeners, which know only members. */
+  readonly apart = new Map<string, (deed: Deed) => void>();
   /** Told when a machine loses power. */
   readonly onPowerOff: ((node: string) => void)[] = [];
   /** By resource. All other agents are made up. */
@@ -259,7 +261,8 @@ export class World {
     const parameter: Deed["parameter"] = (name) => run.env[`OCF_RESKEY_${name}`];
     const isLook = "MUSTER_SEEK_LEFTOVERS" in run.env;
     const meta: Deed["meta"] = (name) => parameter(`CRM_meta_${name}`);
-    for (const listener of this.listeners) {
+    const own = this.apart.get(node);
+    for (const listener of own ? [own] : this.listeners) {
       listener({ atMs, node, resource, action: run.action, rc, isLook, meta, parameter });
     }
   }

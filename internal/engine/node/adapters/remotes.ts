@@ -44,6 +44,8 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     mayGrantLease(node) {
       const { quorum, returning } = parts.membership;
+      // A host that runs nothing is not reset, and a ring that stands still reports no loss of quorum.
+      if (parts.lease.isInEffect && !parts.lease.isHeld) return false;
       return (
         quorum !== null && mayFeedWatchdog(quorum) && !returning && !parts.fencer.isFencing(node)
       );
@@ -66,6 +68,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     isMonitored: (node) => executor.isMonitored(node),
     isDeleted: (resource) => executor.deleted.has(resource),
     deletedParameters: (resource) => executor.deleted.parametersOf(resource),
+    declined: (transitionKey) => effects.send({ kind: "acknowledge", transitionKey, ok: false }),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
     change: (wanted, reason) => changes.ofRemote(wanted, reason),
     forgetAttributes: (node) => attributes.request({ task: "peer-remove", ...of(node) }),

@@ -27,6 +27,7 @@ import {
   awaitsOrigin,
   changesState,
   isConnection,
+  isService,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -117,11 +118,9 @@ export class LocalResources {
     return new Set(this.#awaited.all.map(({ userData }) => userData));
   }
 
-  /** What was started or found here, and has not been stopped since. Fence devices are no services. */
+  /** What was started or found here, and has not been stopped since. Fence devices and connections are no services. */
   get services(): string[] {
-    return this.#running.all.flatMap(({ resource, agent }) =>
-      agent.class === "stonith" ? [] : resource,
-    );
+    return this.#running.all.flatMap(({ resource, agent }) => (isService(agent) ? resource : []));
   }
 
   /** What an engine before this one has left running, and this one has no history of yet. */

@@ -3,7 +3,7 @@ import {
   type AgentId,
   agentName,
   isAddedByCluster,
-  isConnection,
+  isService,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -133,7 +133,7 @@ export class RunningParameters {
 
   #write(resource: string, request?: OperationRequest): void {
     // Fence devices and connections end with their engine.
-    if (request && (request.agent.class === "stonith" || isConnection(request.agent))) return;
+    if (request && !isService(request.agent)) return;
     this.#notes?.set(resource, request ?? null);
   }
 

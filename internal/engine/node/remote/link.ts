@@ -79,6 +79,8 @@ export interface RemoteLink {
   patienceMs: number;
   /** The log has said that no ACL limits it. */
   warnedOfRights: boolean;
+  /** It runs muster's daemon with an SBD watcher. */
+  asksLeases: boolean;
   /** What its watchdog was last checked against. */
   watchdogWaitMs: number | null;
   /** The last such check that it has passed. */
@@ -121,9 +123,18 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,
     warnedOfRights: false,
+    asksLeases: false,
     watchdogWaitMs: null,
     watchdogPassedMs: null,
   };
+}
+
+/** A daemon with a watchdog speaks twice a second, and any other answers a ping at once. */
+const ANSWERING_MS = 2_000;
+
+export function isAnswering(link: RemoteLink, nowMs: number): boolean {
+  const sinceMs = link.asksLeases ? link.spokeMs : (link.silentSinceMs ?? nowMs);
+  return link.phase === "up" && nowMs - sinceMs < ANSWERING_MS;
 }
 
 /** Address from the parameters of an ocf:pacemaker:remote resource; its name where there is none. */

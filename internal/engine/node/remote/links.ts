@@ -1,3 +1,4 @@
+import { isGuest } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
@@ -9,7 +10,7 @@ import { AbsentNodes } from "./absent.ts";
 import { ConnectionAgent, type RemoteEffect } from "./connection-agent.ts";
 import { RemoteInbox } from "./inbox.ts";
 import { RemoteLifecycle } from "./lifecycle.ts";
-import { linkAddress, newLink, type RemoteLink } from "./link.ts";
+import { isAnswering, linkAddress, newLink, type RemoteLink } from "./link.ts";
 import { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import { RemoteOutput } from "./output.ts";
@@ -202,6 +203,25 @@ export class RemoteLinks {
       const link = this.#links.get(name);
       if (link !== undefined) this.#lifecycle.giveUp(link);
       this.#links.delete(name);
+    }
+  }
+
+  /**
+   * Ends connections as a reset of this node would: without a word, and without a failure that would get their nodes
+   * fenced. Without `all`, only those to remote nodes that do not answer, since no stop may wait for them.
+   */
+  letGo(all: boolean, forget: (resource: string) => void): void {
+    const [cib, nowMs] = [this.#options.cib(), this.#options.now().monotonicMs];
+    for (const [name, link] of this.#links) {
+      if (!all && (link.handedOver || isAnswering(link, nowMs) || isGuest(cib, name))) continue;
+      this.#output.log("notice", `Giving up the connection to remote node ${name}`);
+      this.#lostSerials.delete(name);
+      forget(name);
+      const awaited = link.resources.awaitedKeys;
+      link.resources.abandon();
+      this.#lifecycle.giveUp(link);
+      this.#links.delete(name);
+      for (const transitionKey of awaited) this.#options.declined(transitionKey);
     }
   }
 

@@ -48,6 +48,8 @@ export interface RemoteLinksOptions
   /** Its connection has a recurring monitor at present. */
   isMonitored(node: string): boolean;
   stopsOrphans(node: string): boolean;
+  /** An action will have no result, so the DC has to decide again. */
+  declined(transitionKey: string): void;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
   /** The DC breaks its transition off for it, unless the reason is `state`. */

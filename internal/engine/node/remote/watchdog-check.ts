@@ -53,6 +53,7 @@ export function grantLease(
   options: WatchdogCheckOptions,
   output: RemoteOutput,
 ): void {
+  link.asksLeases = true;
   if (link.phase !== "up" || !options.mayGrantLease(link.name)) return;
   const waitMs = options.watchdogWaitMs(link.name);
   const fits = waitMs !== null && request.timeoutMs + LEASE_MARGIN_MS <= waitMs;

@@ -7,11 +7,12 @@ import {
   mayArrive,
   NOTHING_FOUND,
   readAction,
+  recordedAgent,
   showsRunning,
   stopsWithoutQuorum,
 } from "../../controller/mod.ts";
 import {
-  isConnection,
+  isService,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -140,7 +141,7 @@ export class Emptying {
   /** A probe that is under way, or has failed, is no sign of a service where none was started. */
   #recordedAsRunning(): string[] {
     return (this.#isUntouched ? [] : this.#histories())
-      .filter((history) => history.get("class") !== "stonith" && showsRunning(history))
+      .filter((history) => isService(recordedAgent(history)) && showsRunning(history))
       .map(({ id }) => id);
   }
 
@@ -213,7 +214,8 @@ export class Emptying {
   /** To be called when the history has the result. */
   operationEnded({ request }: OperationResult): void {
     if (this.#heldSinceMs !== null && this.#parts.lease.isHeld) return;
-    if (request.action === "stop" && isService(request)) this.#stops.set(request.resource, request);
+    if (request.action === "stop" && isService(request.agent))
+      this.#stops.set(request.resource, request);
     this.#probe();
   }
 
@@ -283,10 +285,6 @@ function requestOf(xml: string): OperationRequest {
 function allowsMigration(cib: Element): boolean {
   const pairs = cib.first("configuration")?.descendants("nvpair") ?? [];
   return pairs.some((pair) => pair.get("name") === "allow-migrate" && isTrue(pair.get("value")));
-}
-
-function isService({ agent }: OperationRequest): boolean {
-  return agent.class !== "stonith" && !isConnection(agent);
 }
 
 function doubtIn({ request, status, rc, errno, exitReason }: OperationResult): string | null {

@@ -11,6 +11,8 @@ import type { Parts } from "../parts.ts";
 /** What an engine says about itself, and would say again after a boot. An unfencing does not outlast one. */
 const OF_THE_ENGINE = /^(shutdown$|#(?!node-unfenced|digests-))/;
 
+const TAKE_OVER_MS = 3_000;
+
 export class LivingOn {
   /**
    * The states that were deleted since the quorum was lost, by node id. They tell what was left
@@ -19,7 +21,7 @@ export class LivingOn {
   readonly forgotten = new Map<number, Element>();
   readonly #parts: Parts;
   /** The lease's last confirmed moment when each of these was last done, so that one loss of quorum does it once. */
-  readonly #doneMs = { run: -Infinity, boot: -Infinity };
+  readonly #doneMs = { run: -Infinity, boot: -Infinity, remotes: -Infinity };
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -32,12 +34,30 @@ export class LivingOn {
     // The time counts too, because a ring that stands still reports no loss of quorum.
     const resetMs = lease.confirmedMs + lease.lengthMs + options.watchdog!.timeoutMs;
     const mayCountAsFenced = resetMs > -Infinity && now.monotonicMs > resetMs;
+    this.#letGoOfRemotes(mayCountAsFenced);
     if (mayCountAsFenced && this.#isDue("boot")) this.#forgetOwnState();
     if (!group.synced) return;
     if (membership.quorum?.quorate === true && !mayCountAsFenced) return this.forgotten.clear();
     this.#forgetAbsentNodes();
     // The record of its fencing must not apply to what it runs or changes later.
     if (this.#isDue("run")) group.lineage.beginRun();
+  }
+
+  /** Step 10: connections keep no node from being empty, so they end when its reset would have ended them. */
+  #letGoOfRemotes(mayCountAsFenced: boolean): void {
+    const { attributes, emptying, executor, group, now, options, remotes } = this.#parts;
+    const forget = (resource: string): void => {
+      group.outbox.withdraw(resource);
+      executor.apply(executor.local.forget(resource), "client");
+      attributes.request({ task: "clear-failure", nodes: [options.nodeName], resource });
+    };
+    if (mayCountAsFenced && this.#doneMs.remotes !== this.#parts.lease.confirmedMs) {
+      this.#doneMs.remotes = this.#parts.lease.confirmedMs;
+      remotes.letGo(true, forget);
+    }
+    // An engine that has just started is still taking its connections over.
+    if (emptying.stopsAll && now.monotonicMs > options.startedAt.monotonicMs + TAKE_OVER_MS)
+      remotes.letGo(false, forget);
   }
 
   /** True once for each loss of the lease, as soon as this node is empty. */

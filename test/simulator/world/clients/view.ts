@@ -1,5 +1,5 @@
 import type { Miss } from "../../../../internal/foundations/events/mod.ts";
-import type { World } from "../world.ts";
+import type { Deed, World } from "../world.ts";
 
 export const GATEWAY = "gateway";
 
@@ -36,11 +36,13 @@ export class ClientView {
 
   constructor(world: World) {
     this.#world = world;
-    world.listeners.push(({ node, resource, action, rc, atMs }) => {
-      if (action !== "start" || rc !== 0) return;
-      this.#startedMs.set(`${node}/${resource}`, atMs);
-      if (resource === "web") this.hung.delete(node);
-    });
+    world.listeners.push((deed) => this.noteDeed(deed));
+  }
+
+  noteDeed({ node, resource, action, rc, atMs }: Deed): void {
+    if (action !== "start" || rc !== 0) return;
+    this.#startedMs.set(`${node}/${resource}`, atMs);
+    if (resource === "web") this.hung.delete(node);
   }
 
   /** Undefined for a good answer. A service has only the path `/`. */

@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { printXml } from "../../../../internal/foundations/xml/mod.ts";
+import { type Element, parseXml, printXml } from "../../../../internal/foundations/xml/mod.ts";
 import { MemoryCluster } from "../../../harness/config-file.ts";
 import type { ClusterOptions } from "../cluster.ts";
-import { fenceDevices } from "../configuration.ts";
+import { fenceDevices, monitor, primitive } from "../configuration.ts";
 import { INIT_WATCHDOG_MS, withInitSettings } from "../watchdogs/init.ts";
 
 const MAIN = join(import.meta.dir, "../../../../cmd/main.ts");
@@ -14,6 +14,8 @@ const WATCHDOGS = { init: "proven", watchdogMs: INIT_WATCHDOG_MS } as const;
 export const CLUSTERS = {
   three: { nodes: 3, ...WATCHDOGS },
   pair: { nodes: 2, qdevice: "ffsplit", ...WATCHDOGS },
+  remote: { nodes: 3, ...WATCHDOGS },
+  "pair-remote": { nodes: 2, qdevice: "ffsplit", ...WATCHDOGS },
   "pair-devices": { nodes: 2, qdevice: "ffsplit" },
 } as const satisfies Record<string, Partial<ClusterOptions>>;
 
@@ -26,6 +28,33 @@ const EXAMPLES = [
   "postgresql address=192.0.2.54",
 ];
 export const UNITS = ["shop", "web"];
+
+/** It has a watchdog too. The shop prefers it, the database keeps off it, and its connection begins on node1. */
+export const REMOTE = "far1";
+
+export function hasRemote(cluster: ClusterName): boolean {
+  return cluster.endsWith("remote");
+}
+
+function addRemote(cib: Element): void {
+  const connection = primitive(REMOTE, monitor(REMOTE, "10s"), "", "remote");
+  const database = cib.descendants("primitive").find((each) => each.get("type") === "postgresql")!;
+  const off = (id: string): string =>
+    `<rsc_location id="off-${id}" rsc="${id}" node="${REMOTE}" score="-INFINITY" resource-discovery="never"/>`;
+  const constraints = [
+    `<rsc_location id="shop-home" rsc="shop" node="${REMOTE}" score="INFINITY"/>`,
+    `<rsc_location id="host" rsc="${REMOTE}" node="node1" score="INFINITY"/>`,
+    off(database.parent!.id),
+  ];
+  const configuration = cib.first("configuration")!;
+  const add = (section: string, xml: string): void => {
+    const parsed = parseXml(xml);
+    if (!parsed.ok) throw new Error(parsed.error.message);
+    configuration.first(section)!.append(parsed.value);
+  };
+  add("resources", connection);
+  for (const xml of constraints) add("constraints", xml);
+}
 
 export function namesOf(cluster: ClusterName): string[] {
   return Array.from({ length: CLUSTERS[cluster].nodes }, (_, at) => `node${at + 1}`);
@@ -62,5 +91,7 @@ async function build(name: ClusterName): Promise<string> {
   } finally {
     rmSync(folder, { recursive: true });
   }
-  return withInitSettings(cluster.cib, hasWatchdogs ? WATCHDOGS.init : null);
+  const cib = cluster.cib.clone();
+  if (hasRemote(name)) addRemote(cib);
+  return withInitSettings(cib, hasWatchdogs ? WATCHDOGS.init : null);
 }

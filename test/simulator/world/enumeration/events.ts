@@ -4,7 +4,7 @@ import { COMMANDS } from "../commands.ts";
 import { goOnAlone } from "../last-node.ts";
 import type { Machine } from "../machine.ts";
 import { nothing } from "../stage.ts";
-import { CLUSTERS, type ClusterName, UNITS } from "./clusters.ts";
+import { CLUSTERS, type ClusterName, hasRemote, REMOTE, UNITS } from "./clusters.ts";
 import type { Site } from "./site.ts";
 
 export interface Event {
@@ -17,7 +17,7 @@ export interface Event {
   /** It asks the engine to stop, which then has to end. */
   stops?: true;
   /** Whom it harms, if not the node that it strikes. With `everybody`, no service is expected while it lasts. */
-  harms?: "arbitrator" | "standby" | "everybody";
+  harms?: "arbitrator" | "remote" | "standby" | "everybody";
   /** Clusters meet it most often, so its pairs are tried in more phases, and in CI. */
   isCommon?: true;
   /** It is one step of the sequences around a cut, and has no part in the pairs. */
@@ -53,6 +53,8 @@ function briefly(line: string, forMs: number): Pick<Event, "begin" | "isMomentar
 
 const hasArbitrator = (cluster: ClusterName): boolean => "qdevice" in CLUSTERS[cluster];
 
+const OF_REMOTE = { strikes: ["cluster"], harms: "remote", fits: hasRemote } as const;
+
 export const EVENTS: Readonly<Record<string, Event>> = {
   "power-loss": { isCommon: true, strikes: ONE_OR_ALL, begin: command("power-off %") },
   shutdown: { isCommon: true, strikes: ONE_OR_ALL, stops: true, begin: command("halt %") },
@@ -85,6 +87,44 @@ export const EVENTS: Readonly<Record<string, Event>> = {
     harms: "arbitrator",
     fits: hasArbitrator,
     begin: command("arbitrator off"),
+  },
+  "remote-power-loss": {
+    ...OF_REMOTE,
+    isCommon: true,
+    begin({ remote }) {
+      remote!.isUnplugged = true;
+      remote!.machine.powerOff();
+      return () => {
+        remote!.isUnplugged = false;
+        remote!.boot();
+      };
+    },
+  },
+  "remote-cut": {
+    ...OF_REMOTE,
+    isCommon: true,
+    begin: ({ network }) => network.cut(REMOTE, ["replication"]),
+  },
+  "remote-stop": {
+    ...OF_REMOTE,
+    begin({ cluster, remote }) {
+      remote!.machine.step({ type: "stop" });
+      // A start waits for a stop that is still under way.
+      const start = (): void => {
+        if (remote!.machine.isStopping) cluster.queue.after(RESTART_MS, start);
+        else if (remote!.machine.powered) remote!.boot();
+      };
+      return start;
+    },
+  },
+  "remote-kill-daemon": {
+    ...OF_REMOTE,
+    isMomentary: true,
+    begin({ cluster, remote }) {
+      remote!.machine.killDaemon();
+      cluster.queue.after(RESTART_MS, () => remote!.machine.powered && remote!.boot());
+      return nothing;
+    },
   },
   "stop-cluster": { strikes: ONE_OR_ALL, stops: true, begin: command("stop-cluster %") },
   "restart-engine": { strikes: ONE, stops: true, ...briefly("shut-down %", 0) },

@@ -3,8 +3,9 @@ import { Checkers, whole } from "../checkers.ts";
 import { SimulatedCluster } from "../cluster.ts";
 import { Database, POSTGRES } from "../database.ts";
 import { SeededRandom } from "../random.ts";
-import { CLUSTERS, UNITS } from "./clusters.ts";
+import { CLUSTERS, hasRemote, REMOTE, UNITS } from "./clusters.ts";
 import { Network } from "./network.ts";
+import { Remote } from "./remote.ts";
 import { FIRST_PRIMARY, type Sequence } from "./sequences.ts";
 
 const REBOOT_MS = 15_000;
@@ -18,6 +19,7 @@ export class Site {
   readonly network: Network;
   readonly database: Database;
   readonly checkers: Checkers;
+  readonly remote: Remote | null;
 
   constructor({ cluster: name, seed }: Sequence, cib: string) {
     const cluster = new SimulatedCluster({
@@ -37,6 +39,7 @@ export class Site {
     world.clones.add(POSTGRES).add("web");
     world.earlyAddresses.add("web-address");
     cluster.noteDeeds();
+    this.remote = hasRemote(name) ? new Remote(cluster, this.network, REBOOT_MS) : null;
     this.checkers = new Checkers(cluster);
     cluster.powerOn();
   }
@@ -47,7 +50,9 @@ export class Site {
     const answers = (unit: string, node: string): boolean =>
       world.runs(node, unit) &&
       world.clients.isConnected(node) &&
-      !this.cluster.machine(node).paused &&
+      (node === REMOTE
+        ? !this.network.isCut(node, "replication")
+        : !this.cluster.machine(node).paused) &&
       (unit !== "web" || world.clients.answer(node, unit, queue.nowMs) === undefined);
     return [
       ...(elapsedMs - this.database.acknowledgedMs > FRESH_MS ? [POSTGRES] : []),
@@ -59,6 +64,7 @@ export class Site {
 
   /** All services serve, all nodes take part, and the database could lose any of them. */
   get isWhole(): boolean {
+    if (this.remote !== null && !this.cluster.world.runs(REMOTE, "web")) return false;
     return this.down.length === 0 && whole(this.cluster) && this.database.isWhole;
   }
 }

@@ -19,9 +19,11 @@ export class Connection {
   readonly #remote: RemoteMachine;
   readonly #peer: number;
   readonly #underWay: (() => void)[] = [];
+  readonly #isCut: () => boolean;
   #tell: Tell | null;
 
-  constructor(queue: EventQueue, remote: RemoteMachine, tell: Tell) {
+  constructor(queue: EventQueue, remote: RemoteMachine, tell: Tell, isCut = (): boolean => false) {
+    this.#isCut = isCut;
     this.#queue = queue;
     this.#remote = remote;
     this.#tell = tell;
@@ -67,7 +69,8 @@ export class Connection {
   }
 
   #arrive(pauseMs = RETRANSMIT_MS): void {
-    if (this.#remote.cut) this.#queue.after(pauseMs, () => this.#arrive(nextPause(pauseMs)));
+    if (this.#remote.cut || this.#isCut())
+      this.#queue.after(pauseMs, () => this.#arrive(nextPause(pauseMs)));
     else for (const arrive of this.#underWay.splice(0)) arrive();
   }
 }

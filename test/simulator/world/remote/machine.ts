@@ -9,7 +9,9 @@ import { ok } from "../../../../internal/foundations/base/mod.ts";
 import { answersFor } from "../address-watch.ts";
 import { SimulatedChecks } from "../clients/checks.ts";
 import type { SimulatedCluster } from "../cluster.ts";
+import { asAgentRun } from "../service-manager.ts";
 import { queueClock } from "../shared-disks.ts";
+import type { AgentRun } from "../world.ts";
 import type { Connection, Dialect } from "./connection.ts";
 
 /** A remote node, a virtual machine or a container, with the daemon that ships. */
@@ -24,6 +26,10 @@ export class RemoteMachine {
   hurt = false;
   /** Members whose certificate it refuses. In TLS 1.3 they learn that only after their handshake. */
   readonly distrusted = new Set<string>();
+  /** Its daemon was asked to stop, and still runs. */
+  isStopping = false;
+  /** Told when its watchdog has reset it. */
+  onReset: () => void = () => {};
   readonly #cluster: SimulatedCluster;
   readonly #timers: Timers;
   /** What ends each agent at work. */
@@ -32,6 +38,8 @@ export class RemoteMachine {
   #checks: SimulatedChecks | null = null;
   #counter = 0;
   #watchdogMs: number | null = null;
+  /** Stands for the watcher of this boot. */
+  #watching: object | null = null;
   #report: ClusterReport | null = null;
 
   constructor(cluster: SimulatedCluster, name: string, dialect: Dialect) {
@@ -46,10 +54,16 @@ export class RemoteMachine {
     return this.#daemon !== null && !this.cut;
   }
 
+  /** An agent is at work. */
+  get isBusy(): boolean {
+    return this.#agents.size > 0;
+  }
+
   /** Starts the daemon too, if none runs. */
   powerOn(): void {
     this.powered = true;
     if (this.#daemon !== null) return;
+    if (this.#watchdogMs !== null && this.#watching === null) this.#watch(this.#watchdogMs);
     const [timeoutMs, required] = [this.#watchdogMs, this.#report?.required === true];
     const { machines, queue, random, world } = this.#cluster;
     const isAnswered = (resource: string): boolean =>
@@ -79,8 +93,22 @@ export class RemoteMachine {
     this.step({ type: "start" });
   }
 
-  /** Until its next reset it runs the SBD watcher, without disks. The daemon is started anew. */
+  /** From now on it runs the SBD watcher, without disks. The daemon is started anew. */
   addWatcher(timeoutMs: number): void {
+    this.dialect = "own";
+    this.#watchdogMs = timeoutMs;
+    this.killDaemon();
+    this.powerOn();
+  }
+
+  /** As when its administrator disables sbd_remote. It counts from the next boot. */
+  removeWatcher(): void {
+    this.#watchdogMs = null;
+  }
+
+  #watch(timeoutMs: number): void {
+    const life = {};
+    this.#watching = life;
     const settings = readSettings({ SBD_WATCHDOG_TIMEOUT: `${timeoutMs}ms` }, this.name);
     if (!settings.ok) throw new Error(settings.error);
     const nothing = (): void => {};
@@ -95,25 +123,24 @@ export class RemoteMachine {
         clock: queueClock(this.#cluster.queue),
         log: { write: (level, message) => this.#cluster.note(this.name, level, message) },
         disk: () => ({ request: nothing }),
-        clusterReport: () => this.#report,
+        clusterReport: () => (this.#watching === life ? this.#report : null),
         arm: ok,
         reset: () => {
-          this.#watchdogMs = null;
+          if (this.#watching !== life) return;
           this.powerOff();
+          this.onReset();
         },
       },
       null,
     );
     watcher.start();
-    this.dialect = "own";
-    this.#watchdogMs = timeoutMs;
-    this.killDaemon();
-    this.powerOn();
   }
 
   /** Its peers hear nothing of it. */
   powerOff(): void {
     this.powered = false;
+    this.#watching = null;
+    this.#report = null;
     this.connections.clear();
     this.killDaemon();
     this.#cluster.world.powerOff(this.name);
@@ -122,6 +149,7 @@ export class RemoteMachine {
   /** Its services run on. */
   killDaemon(): void {
     this.#daemon = null;
+    this.isStopping = false;
     this.#checks?.close();
     this.#timers.clear();
     for (const cancel of this.#agents.values()) cancel();
@@ -142,6 +170,7 @@ export class RemoteMachine {
   }
 
   step(event: RemotedEvent): void {
+    if (event.type === "stop") this.isStopping = this.#daemon !== null;
     for (const effect of this.#daemon?.step(event, this.#now()) ?? []) this.#do(effect);
   }
 
@@ -157,7 +186,9 @@ export class RemoteMachine {
       case "close":
         return this.#hangUp(effect.peer);
       case "run":
-        return this.#run(effect);
+        return this.#run(effect.run, effect);
+      case "run-unit":
+        return this.#run(effect.run, asAgentRun(effect));
       case "set-timer":
       case "clear-timer":
         return this.#timers.do(effect);
@@ -179,9 +210,9 @@ export class RemoteMachine {
     this.connections.delete(peer);
   }
 
-  #run(effect: Extract<RemotedEffect, { type: "run" }>): void {
+  #run(run: string, effect: AgentRun): void {
     const { queue, world } = this.#cluster;
-    const { run, timeoutMs } = effect;
+    const { timeoutMs } = effect;
     const takesMs = Math.min(world.begin(this.name, effect, queue.nowMs), timeoutMs);
     const cancel = queue.after(takesMs, () => {
       this.#agents.delete(run);

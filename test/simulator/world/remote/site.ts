@@ -1,14 +1,13 @@
 import { SimulatedCluster } from "../cluster.ts";
 import { meta } from "../configuration.ts";
-import type { Engine } from "../engine.ts";
-import type { Machine, RemoteEffect } from "../machine.ts";
+import type { Machine } from "../machine.ts";
 import type { Deed } from "../world.ts";
 import { GUESTS, MEMBERS, PROMOTABLE, REMOTES, remoteCib, SERVICES } from "./configuration.ts";
-import { Connection, DIALECTS, type Tell } from "./connection.ts";
+import { DIALECTS } from "./connection.ts";
 import { RemoteMachine } from "./machine.ts";
+import { Wiring } from "./wiring.ts";
 
 const REBOOT_MS = 20_000;
-const REFUSAL_MS = 100;
 
 type Guest = (typeof GUESTS)[number];
 
@@ -29,7 +28,10 @@ export class Site extends SimulatedCluster {
   /** Told when a fence device has switched off a remote node. */
   onRemoteFenced: (name: string) => void = () => {};
   readonly #hosts = new Map<RemoteMachine, Machine | RemoteMachine>();
-  readonly #links = new Map<Engine, { member: Machine; byId: Map<string, Connection> }>();
+  readonly #wiring = new Wiring(this, (host) => {
+    const name = this.guests.find(({ address }) => address === host)?.name ?? host;
+    return this.outposts.find((each) => each.name === name);
+  });
 
   constructor(
     seed: number,
@@ -42,7 +44,6 @@ export class Site extends SimulatedCluster {
     this.world.clones.add(PROMOTABLE);
     this.world.listeners.push((deed) => this.#done(deed));
     this.queue.afterEach = () => this.#followMembers();
-    this.onRemote = (member, effect) => this.#carry(member, effect);
     for (const remote of this.remotes) {
       this.devices.others.set(remote.name, () => this.#fence(remote));
       remote.powerOn();
@@ -115,31 +116,6 @@ export class Site extends SimulatedCluster {
   /** Guests go with their host's power, and connections with their engine. */
   #followMembers(): void {
     for (const [guest, host] of this.#hosts) if (guest.powered && !host.powered) guest.powerOff();
-    for (const [engine, { member, byId }] of this.#links) {
-      if (member.engine === engine) continue;
-      this.#links.delete(engine);
-      if (member.powered) for (const connection of byId.values()) connection.engineCloses();
-    }
-  }
-
-  #carry(member: Machine, effect: RemoteEffect): void {
-    const engine = member.engine!;
-    if (!this.#links.has(engine)) this.#links.set(engine, { member, byId: new Map() });
-    const { byId } = this.#links.get(engine)!;
-    const { link } = effect;
-    if (effect.type === "remote-send") return byId.get(link)?.toDaemon(effect.payload);
-    byId.get(link)?.engineCloses();
-    byId.delete(link);
-    if (effect.type === "remote-close") return;
-    const name = this.guests.find(({ address }) => address === effect.host)?.name ?? effect.host;
-    const remote = this.outposts.find((each) => each.name === name);
-    const tell: Tell = (event) => engine.step({ type: "remote", link, event });
-    const refuse = (reason: string) =>
-      this.queue.after(REFUSAL_MS, () => tell({ type: "closed", reason }));
-    if (remote?.listens !== true) refuse("no answer");
-    else if (remote.distrusted.has(member.name)) {
-      this.queue.after(0, () => tell({ type: "opened", protocol: "lrmd" }));
-      refuse("bad certificate");
-    } else byId.set(link, new Connection(this.queue, remote, tell));
+    this.#wiring.followMembers();
   }
 }
