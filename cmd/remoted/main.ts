@@ -85,8 +85,8 @@ export function listenAddress(settings: Settings): { address: string; port: numb
 async function runningWatcher(log: Daemon["log"]): Promise<RemotedOptions["watcher"]> {
   const owner = await settleWatchdogOwner(false, log);
   if (typeof owner !== "object") return undefined;
-  const required = clusterReportFile.read()?.required === true;
-  return { timeoutMs: owner.deviceTimeoutMs, disks: owner.disks.length, required };
+  const { required = false, promised = false } = clusterReportFile.read() ?? {};
+  return { timeoutMs: owner.deviceTimeoutMs, disks: owner.disks.length, required, promised };
 }
 
 async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {

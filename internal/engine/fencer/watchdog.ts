@@ -2,6 +2,7 @@ import {
   connectsToRemote,
   holdersOf,
   inherited,
+  promisedWatchdogs,
   propertiesAt,
   type RuleInput,
   unpackNvpairs,
@@ -86,14 +87,12 @@ export function safeWaitMs(
   return Math.max(waitMs, resetWithinMs(options.watchdogTimeoutMs ?? 0, timing));
 }
 
-/** {@link WATCHDOG_CHECKED} by node. */
+/** {@link WATCHDOG_CHECKED} by node. Until a node has been connected, its promise in the configuration counts. */
 export function checkedWatchdogs(cib: Element): Map<string, number> {
-  const checked = new Map<string, number>();
-  for (const state of cib.first("status")?.elements("node_state") ?? []) {
-    const waitMs = Number(state.get(WATCHDOG_CHECKED));
-    if (waitMs > 0) checked.set(state.id, waitMs);
-  }
-  return checked;
+  const checked = promisedWatchdogs(cib);
+  for (const state of cib.first("status")?.elements("node_state") ?? [])
+    if (state.has(WATCHDOG_CHECKED)) checked.set(state.id, Number(state.get(WATCHDOG_CHECKED)));
+  return new Map(checked.entries().filter(([, waitMs]) => waitMs > 0));
 }
 
 function readRemotes(configuration: Element, input: RuleInput): string[] {

@@ -254,6 +254,7 @@ export class Membership {
       this.#parts;
     effects.clearTimer("node:held");
     this.#parts.lastVotes.agreed();
+    this.#parts.remotePromises.agreed();
     this.#wasInquorate = this.#quorum?.quorate !== true;
     for (const [nodeId, offer] of group.offers()) {
       names.learn(nodeId, offer.name);

@@ -249,6 +249,7 @@ export class Node {
         this.#parts.emptying.tick();
         this.#parts.lease.tick();
         this.#parts.leftRunningMarks.review();
+        this.#parts.remotePromises.tick();
         watchdog?.due();
         return leaving.leaveIfSpared();
       case "quorum-seen":

@@ -39,6 +39,7 @@ import { Emptying } from "./watchdog/emptying.ts";
 import { Watchdog, type WatchedCluster } from "./watchdog/feeder.ts";
 import { LastVotes } from "./watchdog/last-votes.ts";
 import { Lease } from "./watchdog/lease.ts";
+import { RemotePromises } from "./watchdog/remote-promises.ts";
 import { ResetWaits } from "./watchdog/wait.ts";
 
 /** What a node is put together from: its parts find each other, and the queue of effects, here. */
@@ -77,6 +78,7 @@ export class Parts {
   readonly lease = new Lease(this);
   readonly emptying = new Emptying(this);
   readonly leftRunningMarks = new LeftRunningMarks(this);
+  readonly remotePromises = new RemotePromises(this);
   readonly resetWaits = new ResetWaits(this);
   readonly dcClock = new DcClock(this);
   readonly lastVotes = new LastVotes(this);

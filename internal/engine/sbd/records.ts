@@ -14,6 +14,8 @@ export const ClusterReport = z.object({
   atMs: z.number(),
   /** Peers count this node as fenced just by waiting, so healthy disks do not keep it alive. */
   required: z.boolean(),
+  /** Of a remote node: the cluster's configuration says so too. Only its next daemon reads this. */
+  promised: z.boolean().exactOptional(),
   /** `well` keeps the node alive without its disks. */
   replacesDisks: z.boolean(),
   /** How much later than its peers a node may learn that it has lost quorum. */

@@ -123,4 +123,5 @@ export { isSection } from "./sections.ts";
 export { type Service, serviceNamed, servicesOf } from "./services.ts";
 export * from "./upgrade/mod.ts";
 export { type CibVersion, cibVersion, compareVersions, formatVersion } from "./version.ts";
+export { promisedWatchdogs, promisePairs, WATCHDOG_PROMISE } from "./watchdog-promise.ts";
 export { isWithheldPromotion, withheldPromotionsIn, withholdPromotion } from "./withheld.ts";

@@ -8,6 +8,7 @@ import type { Element } from "../xml/mod.ts";
 import { usualParameters } from "./inheritance.ts";
 import { DRILL_CONSTRAINT } from "./job-bans.ts";
 import { DRBD_CONSTRAINT, KNOWN_AGENTS, knownAgent, type WrittenNames } from "./known-agents.ts";
+import { WATCHDOG_PROMISE } from "./watchdog-promise.ts";
 
 /** The set of cluster properties in which `muster rolling` records its progress. */
 export const ROLLING_SET = "muster-rolling";
@@ -22,6 +23,7 @@ export function rollingValue(cib: Element, key: string): string {
 const WRITERS: readonly (WrittenNames & { by: string })[] = [
   { by: "muster drill", constraint: new RegExp(`^${DRILL_CONSTRAINT}$`) },
   { by: "muster rolling", property: new RegExp(`^${ROLLING_SET}-`) },
+  { by: "the node's connection host", attribute: new RegExp(`^${WATCHDOG_PROMISE}$`) },
   // PAF (pgsqlms) is the common agent whose promotion scores are permanent.
   { by: "the resource's agent", attribute: /^master-/ },
   ...Object.entries(KNOWN_AGENTS).flatMap(([type, { writes }]) =>

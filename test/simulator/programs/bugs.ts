@@ -10,6 +10,7 @@ import { type Bug, hunt } from "./hunt.ts";
 import { LAST_NODE_BUGS } from "./last-node-bugs.ts";
 import { LEASE_BUGS } from "./lease-bugs.ts";
 import { OVERLAP_BUGS } from "./overlap-bugs.ts";
+import { REMOTE_BUGS } from "./remote-bugs.ts";
 import { RING_BUGS } from "./ring-bugs.ts";
 import { WORK_BUGS } from "./work-bugs.ts";
 
@@ -19,6 +20,7 @@ export const BUGS: readonly Bug[] = [
   ...RING_BUGS,
   ...WORK_BUGS,
   ...LEASE_BUGS,
+  ...REMOTE_BUGS,
   ...ADDRESS_BUGS,
   ...DATABASE_BUGS,
   ...LAST_NODE_BUGS,

@@ -1,3 +1,5 @@
+import { promisePairs } from "../../../foundations/cib/mod.ts";
+import { parseXml, printXml } from "../../../foundations/xml/mod.ts";
 import { NODE_CERTIFICATES } from "../../../ring/qdevice/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { ArchiveEntry } from "../frame/environment.ts";
@@ -57,7 +59,8 @@ export async function backupEntries(context: PcsContext): Promise<ArchiveEntry[]
   const entries: ArchiveEntry[] = [{ name: VERSION_FILE, content: version }];
   for (const { name, path, required } of FILES) {
     const content = await (required ? context.env.systemBytes(path) : readIfThere(context, path));
-    if (content !== null) entries.push({ name, content });
+    if (content !== null)
+      entries.push({ name, content: path === SAVED_CIB ? withoutPromises(content) : content });
     else if (required) context.die(`unable to create the backup: '${path}' cannot be read`);
   }
   for (const folder of FOLDERS) {
@@ -70,6 +73,15 @@ export async function backupEntries(context: PcsContext): Promise<ArchiveEntry[]
   if ((await context.env.service("pacemaker")).enabled)
     entries.push({ name: AT_BOOT, content: new Uint8Array() });
   return [...entries, ...(await sbdEntries(context)), ...(await tokenEntries(context))];
+}
+
+/** A remote node's watchdog may have been released by the time of the restore. */
+function withoutPromises(content: Uint8Array): Uint8Array {
+  const cib = parseXml(new TextDecoder().decode(content));
+  const pairs = cib.ok ? promisePairs(cib.value) : [];
+  if (!cib.ok || pairs.length === 0) return content;
+  for (const pair of pairs) pair.remove();
+  return new TextEncoder().encode(printXml(cib.value));
 }
 
 /** `config restore [--local] [FILE]`: puts the files of an archive in their places. */

@@ -23,6 +23,7 @@ import {
   decodeMessage,
   encodeMessage,
   type GroupMessage,
+  isByTool,
   type Offer,
 } from "./messages.ts";
 import { type ChangeDone, Outbox } from "./outbox.ts";
@@ -388,9 +389,4 @@ export class Group {
       this.#parts.membership.quorum?.isAlone,
     );
   }
-}
-
-/** Only the requests of a tool name a user. */
-function isByTool({ requests }: ChangeMessage): boolean {
-  return requests.some(({ user }) => user !== undefined);
 }

@@ -15,7 +15,7 @@ import {
   ticketEvents,
 } from "./condition-events.ts";
 import type { OuterMessage } from "./group.ts";
-import { type ChangeMessage, isWholesale, type LocalOrder } from "./messages.ts";
+import { type ChangeMessage, isByTool, isWholesale, type LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
 import {
   configurationEvents,
@@ -62,6 +62,8 @@ export class Inbox {
     if (reason !== "history" && reason !== "client") this.#tellOfRemotes(applied);
     if (applied.configChanged) this.configurationChanged();
     else if (reason !== "history") this.#parts.fencer.statusChanged(applied.before, applied.after);
+    if (applied.configChanged && isByTool({ requests }))
+      this.#parts.remotePromises.changedByTool(applied.before);
     if (applied.changed && reason === "client") {
       this.#parts.membership.changedByTool(applied.before, requests.some(isWholesale));
     }
@@ -131,6 +133,7 @@ export class Inbox {
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();
     this.#parts.lease.configure();
+    this.#parts.remotes.reviewPromises();
     watchJobs(this.#parts);
   }
 

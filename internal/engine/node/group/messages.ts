@@ -240,3 +240,8 @@ export function changeRequests(changes: CibChange[], stamp: CibStamp): WireReque
 export function isWholesale({ operation, input }: WireRequest): boolean {
   return ["erase", "replace", "apply_patch"].includes(operation) || /^<cib[\s>]/.test(input ?? "");
 }
+
+/** Only the requests of a tool name a user. */
+export function isByTool({ requests }: Pick<ChangeMessage, "requests">): boolean {
+  return requests.some(({ user }) => user !== undefined);
+}

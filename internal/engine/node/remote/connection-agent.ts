@@ -9,7 +9,7 @@ import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
 import { awaitsProbes, downChanges } from "./state.ts";
 import { leavesFromHere } from "./takeover.ts";
-import { mayBeDisarmed } from "./watchdog-check.ts";
+import { isFreeOfPromise, mayBeDisarmed } from "./watchdog-check.ts";
 
 export type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
 
@@ -149,8 +149,13 @@ export class ConnectionAgent {
     const inOrder = link.phase === "up" && !link.overdue;
     const disarmed =
       inOrder && mayBeDisarmed(this.#options.cib(), link, this.#options.now().monotonicMs);
+    const isFree = link.asksLeases && isFreeOfPromise(link, this.#options);
     if (inOrder && !link.handedOver)
-      this.#output.tell(link, { kind: "bye", ...(disarmed && { disarm: true }) });
+      this.#output.tell(link, {
+        kind: "bye",
+        ...(disarmed && { disarm: true }),
+        ...(isFree && { isFree }),
+      });
     this.#lifecycle.drop(link);
     this.#links.delete(name);
     if (link.handedOver) return;

@@ -9,6 +9,8 @@ export interface RemoteWatcher {
   disks: number;
   /** The daemon before this one has promised the cluster a reset, and was not released from it. */
   required: boolean;
+  /** It had heard that the configuration says so too. */
+  promised?: boolean;
 }
 
 export interface WatcherEffect {
@@ -28,6 +30,8 @@ export class DaemonWatchdog {
   readonly #emit: (effect: WatcherEffect) => void;
   /** The cluster counts this node as fenced once it has waited for the watchdog. */
   #required: boolean;
+  /** The configuration may promise this watchdog, so only a host that knows of promises can release it. */
+  #promised: boolean;
   /** The cluster has ended the connection, and knows that the watchdog may be off. */
   #released = false;
   #awaitsFirstLease = true;
@@ -36,6 +40,11 @@ export class DaemonWatchdog {
     this.#watcher = watcher;
     this.#emit = emit;
     this.#required = watcher.required;
+    this.#promised = watcher.promised === true;
+  }
+
+  get timeoutMs(): number {
+    return this.#watcher.timeoutMs;
   }
 
   /** To be called every {@link LEASE_INTERVAL_MS}; gives the request for the driver. */
@@ -44,22 +53,39 @@ export class DaemonWatchdog {
     if (this.#released || (disks === 0 && !this.#required)) this.#report("well");
     // Only the disks count until then. Without a report, the watcher would take this daemon for stopped.
     else if (this.#awaitsFirstLease && !this.#required) this.#report("well", 0, false);
-    return { kind: "lease", askedMs: nowMs, timeoutMs, required: this.#required };
+    return {
+      kind: "lease",
+      askedMs: nowMs,
+      timeoutMs,
+      required: this.#required,
+      promised: this.#promised,
+    };
   }
 
-  granted({ askedMs, required }: Extract<ToRemote, { kind: "lease" }>, nowMs: number): void {
-    this.#required = required;
+  granted(
+    { askedMs, required, promised }: Extract<ToRemote, { kind: "lease" }>,
+    nowMs: number,
+  ): void {
+    this.#promised = promised ?? this.#promised;
+    this.#required = required || this.#promised;
     this.#awaitsFirstLease = false;
     this.#report("well", Math.max(0, nowMs - askedMs));
   }
 
-  driverConnected(): void {
-    if (!this.#released) return;
+  driverConnected(isPromised: boolean): void {
+    // Until now it has fed its watchdog by itself, so this report wins it no time.
+    const wasFree = this.#released || !this.#required;
+    const reports = this.#released || (isPromised && wasFree);
     this.#released = false;
-    this.#report("well");
+    this.#promised ||= isPromised;
+    this.#required ||= isPromised;
+    if (reports) this.#report("well");
   }
 
-  release(): void {
+  /** `isFree`: the host has confirmed that no promise stands against that. */
+  release(isFree: boolean): void {
+    if (this.#promised && !isFree) return;
+    this.#promised = false;
     this.#required = false;
     this.#released = true;
     this.#report("well");
@@ -71,7 +97,13 @@ export class DaemonWatchdog {
   }
 
   #report(state: ClusterReport["state"], ageMs = 0, replacesDisks = true): void {
-    const report = { state, required: this.#required, replacesDisks, quorumLagMs: 0 };
+    const report = {
+      state,
+      required: this.#required,
+      promised: this.#promised,
+      replacesDisks,
+      quorumLagMs: 0,
+    };
     this.#emit({ type: "sbd-report", report, ageMs });
   }
 }

@@ -32,7 +32,7 @@ import {
   usesHostAttributes,
 } from "./takeover.ts";
 import type { RemoteTools } from "./tools.ts";
-import { checkWatchdog, grantLease } from "./watchdog-check.ts";
+import { checkWatchdog, grantLease, keepsPromise } from "./watchdog-check.ts";
 
 /** Shorter than any pause that costs a machine its membership. */
 const PROMPT_MS = 250;
@@ -108,7 +108,8 @@ export class RemoteInbox {
       return ends.refused("the partitions of the cluster are merging");
     const sealed = protocol === "sealed";
     link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
-    this.#lifecycle.opened(link, !sealed && this.#stateOf(link)?.get("node_fenced") !== "1");
+    const notFenced = !sealed && this.#stateOf(link)?.get("node_fenced") !== "1";
+    this.#lifecycle.opened(link, notFenced, this.#options.promises.of(link.name) !== undefined);
   }
 
   receive(link: RemoteLink, payload: string): void {
@@ -174,6 +175,11 @@ export class RemoteInbox {
 
   #welcome(link: RemoteLink, welcome: Extract<FromRemote, { kind: "welcome" }>): void {
     if (link.phase !== "connecting") return;
+    link.asksLeases = welcome.watchdogMs !== undefined;
+    if (!keepsPromise(link, welcome.watchdogMs, this.#options)) {
+      this.#output.close(link);
+      return this.#lifecycle.closed(link, "the promise of its watchdog is being withdrawn");
+    }
     if (link.fresh) this.#options.startState?.(link.name, welcome.startState);
     const state = this.#stateOf(link);
     // The scheduler reads what stays of its history in the order of the call ids.

@@ -59,7 +59,7 @@ export class RemoteLifecycle {
     this.connect(link);
   }
 
-  opened(link: RemoteLink, notFenced: boolean): void {
+  opened(link: RemoteLink, notFenced: boolean, promised: boolean): void {
     const { nodeName: from } = this.#options;
     this.#output.tell(link, {
       kind: "hello",
@@ -68,6 +68,7 @@ export class RemoteLifecycle {
       fresh: link.fresh,
       ...(notFenced && { notFenced }),
       leases: true,
+      ...(promised && { promised }),
     });
   }
 

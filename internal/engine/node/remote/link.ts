@@ -81,6 +81,8 @@ export interface RemoteLink {
   warnedOfRights: boolean;
   /** It runs muster's daemon with an SBD watcher. */
   asksLeases: boolean;
+  /** Whether this host has last wanted the promise of its watchdog; undefined before it has decided. */
+  wasPromised?: boolean;
   /** What its watchdog was last checked against. */
   watchdogWaitMs: number | null;
   /** The last such check that it has passed. */

@@ -265,6 +265,12 @@ export class RemoteLinks {
     return this.#operations.order(node, order, done);
   }
 
+  /** Maintenance may be followed at once by a stop, which needs the withdrawal. */
+  reviewPromises(): void {
+    for (const link of this.#links.values())
+      if (link.phase === "up" && link.wasPromised) this.#options.promises.review(link, false);
+  }
+
   reprobe(): void {
     this.#operations.reprobe();
   }

@@ -119,6 +119,8 @@ export const TO_REMOTE = [
     notFenced: z.literal(true).exactOptional(),
     /** It answers `lease`. Pacemaker and 0.2.0 do not. */
     leases: z.literal(true).exactOptional(),
+    /** The configuration promises this node's watchdog, so that counts from now on. */
+    promised: z.literal(true).exactOptional(),
   }),
   message("order", "driver", "Operations for the executor", { events: z.array(order) }),
   message("ping", "driver", "Asks for a sign of life", {
@@ -132,6 +134,8 @@ export const TO_REMOTE = [
     askedMs: z.number(),
     /** The cluster fences this node by waiting for its watchdog. */
     required: z.boolean(),
+    /** The configuration says so too, or is about to. A host before 0.8.0 does not know. */
+    promised: z.boolean().exactOptional(),
   }),
   message("check", "driver", "Begins, changes or ends a health check", {
     id,
@@ -149,6 +153,8 @@ export const TO_REMOTE = [
   message("bye", "driver", "The connection ends in order; nothing is left running", {
     /** Services do run on, and the cluster no longer counts on the watchdog for them. */
     disarm: z.literal(true).exactOptional(),
+    /** No promise keeps the watchdog from being released. */
+    isFree: z.literal(true).exactOptional(),
   }),
 ];
 
@@ -171,6 +177,8 @@ export const FROM_REMOTE = [
     running: z.array(operationRequest).optional(),
     /** It makes health checks. Pacemaker and releases before 0.8.0 do not. */
     checks: z.literal(true).exactOptional(),
+    /** The timeout of its SBD watcher. Such a daemon keeps a promise. */
+    watchdogMs: amount.exactOptional(),
   }),
   message("result", "key", "An operation on that node ended", { result }),
   message("queued", "key", "Operations that still wait for their turn", {
@@ -186,6 +194,8 @@ export const FROM_REMOTE = [
     timeoutMs: amount,
     /** It has heard that the cluster counts on its watchdog. */
     required: z.boolean(),
+    /** It has heard of the promise in the configuration. */
+    promised: z.boolean().exactOptional(),
   }),
   message("check-sample", "key", "The result of a health check has changed", {
     id,

@@ -210,7 +210,7 @@ export class Remoted {
         });
       case "bye":
         if (message.disarm === true || this.#stopping || this.#running.all.length === 0)
-          this.#watchdog?.release();
+          this.#watchdog?.release(message.isFree === true);
         this.#log("notice", "The cluster is closing its connection to this remote node");
         for (const { resource } of this.#running.all) this.#running.drop(resource);
         this.#endMonitors();
@@ -228,7 +228,7 @@ export class Remoted {
     this.#out.push(recorded({ kind: "driver-connected", node: hello.from, remote: hello.remote }));
     this.#checks.end();
     this.#leases = hello.leases === true;
-    this.#watchdog?.driverConnected();
+    this.#watchdog?.driverConnected(hello.promised === true);
     this.#probesFail = hello.notFenced === true;
     if (!this.#probesFail) this.#failures.settle();
     if (hello.fresh) {
@@ -249,6 +249,7 @@ export class Remoted {
       failing: this.#monitors.failing.filter((result) => !this.#results.includes(result)),
       running: this.#running.all,
       checks: true,
+      ...(this.#watchdog && { watchdogMs: this.#watchdog.timeoutMs }),
     });
     for (const result of this.#results) this.#peers.tell({ kind: "result", result });
     this.#results = [];

@@ -4,12 +4,14 @@ import { isGuest, usualNvpairs } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { type CibChange, findNodeState, isLeaving, leftRunning } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
+import type { RemotePromises } from "../watchdog/remote-promises.ts";
 import type { RemoteLink } from "./link.ts";
 import type { FromRemote } from "./messages.ts";
 import type { RemoteOutput } from "./output.ts";
-import { inMaintenance, watchdogChecked } from "./state.ts";
+import { awaitsProbes, inMaintenance, watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
+  promises: Pick<RemotePromises, "of" | "review" | "withdraw">;
   cib(): Element;
   change(changes: CibChange[], reason?: "state"): void;
   /** How long the cluster would wait for that node's watchdog; null when it is not to have one. */
@@ -63,7 +65,33 @@ export function grantLease(
     link.watchdogPassedMs = passedMs;
     options.change([watchdogChecked(link.name, passedMs ?? 0)]);
   }
-  output.tell(link, { kind: "lease", askedMs: request.askedMs, required });
+  const promised = options.promises.review(link, request.promised === true);
+  output.tell(link, {
+    kind: "lease",
+    askedMs: request.askedMs,
+    required: required || promised,
+    promised,
+  });
+}
+
+/** Step 2: a daemon that cannot keep the promise gets no order before that is withdrawn. */
+export function keepsPromise(
+  { name }: RemoteLink,
+  watchdogMs: number | undefined,
+  { promises }: WatchdogCheckOptions,
+): boolean {
+  const promisedMs = promises.of(name);
+  if (promisedMs === undefined || (watchdogMs ?? Infinity) + LEASE_MARGIN_MS <= promisedMs)
+    return true;
+  promises.withdraw(name);
+  return false;
+}
+
+/** Step 3: whether the daemon may release its watchdog although it has been told of a promise. */
+export function isFreeOfPromise(link: RemoteLink, options: WatchdogCheckOptions): boolean {
+  const cib = options.cib();
+  if (options.promises.of(link.name) === undefined) return true;
+  return !leftRunning(findNodeState(cib, link.name)) && !awaitsProbes(cib, link);
 }
 
 /** Once this connection is stopped, sbd may be stopped with the daemon, unseen, while the services run on. */

@@ -1,4 +1,4 @@
-/** Each numbered step of the four arguments in internal/safety.md has a planted defect, which a test of CI notices. */
+/** Each numbered step of the five arguments in internal/safety.md has a planted defect, which a test of CI notices. */
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ test("no step lacks one", () => {
       ([, number]) => `${section.split("\n")[0]} ${number}`,
     );
   });
-  expect(sections).toHaveLength(4);
+  expect(sections).toHaveLength(5);
   expect(new Set(planted.map(({ step }) => step))).toEqual(new Set(steps));
 });
 

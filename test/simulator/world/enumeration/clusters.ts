@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Element, parseXml, printXml } from "../../../../internal/foundations/xml/mod.ts";
+import { setPair } from "../../../../internal/reports/forecast/mod.ts";
 import { MemoryCluster } from "../../../harness/config-file.ts";
 import type { ClusterOptions } from "../cluster.ts";
 import { fenceDevices, monitor, primitive } from "../configuration.ts";
@@ -53,6 +54,9 @@ function addRemote(cib: Element): void {
     configuration.first(section)!.append(parsed.value);
   };
   add("resources", connection);
+  // Its agent waits for as many nodes before it creates the record.
+  const members = String(configuration.first("nodes")!.elements().length);
+  setPair(database.parent!, "meta_attributes", "clone-max", members);
   for (const xml of constraints) add("constraints", xml);
 }
 

@@ -64,7 +64,8 @@ export class RemoteMachine {
     this.powered = true;
     if (this.#daemon !== null) return;
     if (this.#watchdogMs !== null && this.#watching === null) this.#watch(this.#watchdogMs);
-    const [timeoutMs, required] = [this.#watchdogMs, this.#report?.required === true];
+    const timeoutMs = this.#watchdogMs;
+    const { required = false, promised = false } = this.#report ?? {};
     const { machines, queue, random, world } = this.#cluster;
     const isAnswered = (resource: string): boolean =>
       machines.some((machine) => answersFor(this.#cluster, machine, resource));
@@ -81,7 +82,7 @@ export class RemoteMachine {
     );
     this.#checks = checks;
     this.#daemon = new Remoted({
-      watcher: timeoutMs === null ? undefined : { timeoutMs, disks: 0, required },
+      watcher: timeoutMs === null ? undefined : { timeoutMs, disks: 0, required, promised },
       nodeName: "",
       ocfRoot: "/usr/lib/ocf",
       runFolder: "/run",
