@@ -14,7 +14,11 @@ import type { RemotedOptions } from "../../internal/engine/node/mod.ts";
 import { notifySupervisor } from "../../internal/host/daemon/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { RemotedHost, readCredentials } from "../../internal/host/remote/mod.ts";
-import { clusterReportFile, settleWatchdogOwner } from "../../internal/host/sbd/mod.ts";
+import {
+  clusterReportFile,
+  configuredWatchdogProof,
+  settleWatchdogOwner,
+} from "../../internal/host/sbd/mod.ts";
 import { anyAddress } from "../../internal/host/sockets/mod.ts";
 import { firstProcessDuty, runAsInit, takeContainerVariables } from "./first-process.ts";
 
@@ -86,7 +90,13 @@ async function runningWatcher(log: Daemon["log"]): Promise<RemotedOptions["watch
   const owner = await settleWatchdogOwner(false, log);
   if (typeof owner !== "object") return undefined;
   const { required = false, promised = false } = clusterReportFile.read() ?? {};
-  return { timeoutMs: owner.deviceTimeoutMs, disks: owner.disks.length, required, promised };
+  return {
+    timeoutMs: owner.deviceTimeoutMs,
+    disks: owner.disks.length,
+    required,
+    promised,
+    proof: configuredWatchdogProof(),
+  };
 }
 
 async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {

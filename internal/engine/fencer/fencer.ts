@@ -280,7 +280,12 @@ export class Fencer {
       }
       case "self-fence":
         if (message.target === this.#context.self) this.#context.emit({ type: "self-fence" });
-        else this.#context.emit({ type: "cut-off", target: message.target });
+        else
+          this.#context.emit({
+            type: "cut-off",
+            target: message.target,
+            operation: message.operation,
+          });
         break;
       case "result":
         this.#ended(message.record, message.tookMs);

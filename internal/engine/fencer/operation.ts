@@ -305,16 +305,19 @@ export class Operation {
     const { target, action } = this.request;
     const waitMs = this.#setup.watchdogMs ?? 0;
     assert(waitMs > 0, `no time is set to wait for the watchdog of ${target}`);
-    const { nodeIdOf, awaitReset } = this.#context.options;
+    const { nodeIdOf, awaitReset, awaitRemoteReset } = this.#context.options;
     const nodeId = nodeIdOf(target);
-    const wait = nodeId === undefined ? null : awaitReset?.(nodeId, waitMs);
+    const wait =
+      nodeId === undefined
+        ? awaitRemoteReset?.(target, this.id, waitMs)
+        : awaitReset?.(nodeId, waitMs);
     this.#context.log(
       "notice",
       `Waiting ${wait ? "" : `${waitMs}ms `}for ${target} to self-fence (${action})`,
     );
     // One that is still with us would feed its device on. With leases, one that is just returning is spared.
     const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
-    if (!wait || this.#setup.members.includes(target))
+    if (!wait || nodeId === undefined || this.#setup.members.includes(target))
       this.#context.emit({ type: "send", to: null, message });
     if (wait) this.#follow(wait);
     else this.#context.setTimer(this.#timer("watchdog"), waitMs, () => this.#watchdogExpired());

@@ -147,7 +147,7 @@ export type FencerEffect =
   /** Nobody feeds this node's watchdog any more: a peer counts on it to reset us. */
   | { type: "self-fence" }
   /** The same of another node: if this one drives it, it has to let go. */
-  | { type: "cut-off"; target: string }
+  | { type: "cut-off"; target: string; operation: string }
   /** Peers would count on a watchdog that this node does not have: it must not run resources. */
   | { type: "unfit"; reason: string }
   | { type: "set-timer"; id: string; delayMs: number }
@@ -174,6 +174,8 @@ export interface FencerOptions {
   watchdogProofOf?: (nodeId: number) => WatchdogProof | null;
   /** Null if the wait for that node's watchdog is simply `fullMs` from now. */
   awaitReset?: (nodeId: number, fullMs: number) => ResetWait | null;
+  /** The same for a remote node. */
+  awaitRemoteReset?: (node: string, operation: string, fullMs: number) => ResetWait | null;
   /** As with `two_node`. */
   bothSidesMayFence?: () => boolean;
   /** That node has disarmed its watchdog, and its services may still run. */

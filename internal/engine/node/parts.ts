@@ -39,6 +39,7 @@ import { Emptying } from "./watchdog/emptying.ts";
 import { Watchdog, type WatchedCluster } from "./watchdog/feeder.ts";
 import { LastVotes } from "./watchdog/last-votes.ts";
 import { Lease } from "./watchdog/lease.ts";
+import { RemoteLeases } from "./watchdog/remote-leases.ts";
 import { RemotePromises } from "./watchdog/remote-promises.ts";
 import { ResetWaits } from "./watchdog/wait.ts";
 
@@ -78,6 +79,7 @@ export class Parts {
   readonly lease = new Lease(this);
   readonly emptying = new Emptying(this);
   readonly leftRunningMarks = new LeftRunningMarks(this);
+  readonly remoteLeases = new RemoteLeases(this);
   readonly remotePromises = new RemotePromises(this);
   readonly resetWaits = new ResetWaits(this);
   readonly dcClock = new DcClock(this);

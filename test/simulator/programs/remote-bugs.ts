@@ -2,6 +2,7 @@
 import type { Bug } from "./hunt.ts";
 
 const PROMISE = "simulator/tests/remote/promise";
+const LEASE = "simulator/tests/remote/lease";
 
 export const REMOTE_BUGS: readonly Bug[] = [
   {
@@ -27,5 +28,37 @@ export const REMOTE_BUGS: readonly Bug[] = [
     from: "if (this.#promised && !isFree) return;",
     to: "",
     test: [PROMISE, "step 3"],
+  },
+  {
+    name: "grant-outlasts-its-host",
+    step: "remote node 4",
+    file: "engine/node/watchdog/remote-leases.ts",
+    from: "Math.min(leftMs, mostMs)",
+    to: "mostMs",
+    test: [LEASE, "step 4"],
+  },
+  {
+    name: "grants-are-not-waited-out",
+    step: "remote node 5",
+    file: "engine/node/watchdog/remote-leases.ts",
+    from: "Math.max(granted?.dueMs ?? 0, inheritedMs)",
+    to: "inheritedMs",
+    test: [LEASE, "step 5"],
+  },
+  {
+    name: "grants-of-a-crashed-engine-are-forgotten",
+    step: "remote node 5",
+    file: "engine/node/watchdog/remote-leases.ts",
+    from: "Math.max(granted?.dueMs ?? 0, inheritedMs)",
+    to: "(granted?.dueMs ?? 0)",
+    test: [LEASE, "step 5"],
+  },
+  {
+    name: "lost-host-has-granted-nothing",
+    step: "remote node 6",
+    file: "engine/node/watchdog/wait.ts",
+    from: "this.#endOfLostGrants(nodeId, fullMs),",
+    to: "0,",
+    test: [LEASE, "step 6"],
   },
 ];

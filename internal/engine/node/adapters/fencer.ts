@@ -43,6 +43,7 @@ export class FencerAdapter {
       deviceSyncMs: () => parts.membership.deviceSyncMs,
       watchdogProofOf: (nodeId) => parts.resetWaits.termsOf(nodeId).proof,
       awaitReset: (nodeId, fullMs) => parts.resetWaits.begin(nodeId, fullMs),
+      awaitRemoteReset: (...wait) => parts.resetWaits.beginRemote(...wait),
       bothSidesMayFence: () => this.#bothSidesMayFence(),
       leftDisarmed: (name) => mayBeDisarmed(parts, name),
       lacksSbdWatcher: (name) =>
@@ -118,7 +119,10 @@ export class FencerAdapter {
         if (this.#parts.lease.isInEffect) effects.send({ kind: "resetting" });
         return;
       case "cut-off":
-        return this.#parts.remotes.selfFence(effect.target);
+        this.#parts.remotes.selfFence(effect.target);
+        if (!this.#isClusterNode(effect.target))
+          this.#parts.remoteLeases.released(effect.target, effect.operation);
+        return;
       case "unfit":
         effects.log("error", effect.reason);
         return leaving.exit(ExitCode.FATAL);

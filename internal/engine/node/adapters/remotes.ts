@@ -14,6 +14,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
   return new RemoteLinks({
     nodeName: parts.options.nodeName,
     health: parts.remoteHealth,
+    leases: parts.remoteLeases,
     promises: parts.remotePromises,
     uuid: String(parts.options.nodeId),
     port: parts.options.agentEnv["PCMK_remote_port"],

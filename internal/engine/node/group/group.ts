@@ -116,6 +116,11 @@ export class Group {
     return byNode;
   }
 
+  /** Some member runs a release before 0.8.0. */
+  get hasOlderMember(): boolean {
+    return this.replica.offers.values().some(({ wallMs }) => wallMs === undefined);
+  }
+
   /** When the members last agreed, others had been running with quorum, and this one had not. */
   get outvoted(): boolean {
     const offers = this.offers();
@@ -377,10 +382,8 @@ export class Group {
       (this.#beforeTemporary !== null && endsTemporaryChange(this.#beforeTemporary, after));
     this.#beforeTemporary = isTemporary(after) ? (this.#beforeTemporary ?? before) : null;
     // Members of an older version record it as a change, and all have to keep the same records.
-    const areAllNew = this.offers()
-      .values()
-      .every(({ wallMs }) => wallMs !== undefined);
-    if (!isByTool(message) || (isPassing && areAllNew)) return this.lineage.changedByCluster(from);
+    if (!isByTool(message) || (isPassing && !this.hasOlderMember))
+      return this.lineage.changedByCluster(from);
     const members = this.#members.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
     this.lineage.changedByTool(
       from,

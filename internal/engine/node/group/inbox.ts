@@ -174,6 +174,8 @@ export class Inbox {
         return this.#parts.lastVotes.announced(from);
       case "resetting":
         return this.#parts.resetWaits.obeyed(from);
+      case "remote-released":
+        return this.#parts.resetWaits.released(from, message);
       case "wait-idle":
         effects.toController({ type: "wait-idle", token: message.token });
         return;

@@ -165,6 +165,19 @@ export const GROUP_MESSAGES = [
     "The sender obeys a fencing order, and feeds its watchdog no more",
     {},
   ),
+  message(
+    "remote-released",
+    "engine",
+    "The sender grants no more to a remote node that is being fenced",
+    {
+      node: text,
+      operation: text,
+      /** In this time, the reset is due by the sender's grants. */
+      dueInMs: amount,
+      /** The daemon lives on grants alone. Absent if the sender has never been connected to it. */
+      isLeased: z.boolean().exactOptional(),
+    },
+  ),
   message("wait-idle", "engine", "Asks the DC to say when it has nothing to do", { token }),
   message("idle", "engine", "The DC has nothing to do", { tokens: z.array(token) }),
   message("ask-status", "engine", "Asks for a controller's state", { to, token }),

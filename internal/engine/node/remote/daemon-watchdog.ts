@@ -1,4 +1,4 @@
-import type { ClusterReport } from "../../sbd/mod.ts";
+import type { ClusterReport, WatchdogProof } from "../../sbd/mod.ts";
 import type { FromRemote, ToRemote } from "./messages.ts";
 
 export const LEASE_INTERVAL_MS = 500;
@@ -11,6 +11,7 @@ export interface RemoteWatcher {
   required: boolean;
   /** It had heard that the configuration says so too. */
   promised?: boolean;
+  proof?: WatchdogProof | null;
 }
 
 export interface WatcherEffect {
@@ -35,6 +36,8 @@ export class DaemonWatchdog {
   /** The cluster has ended the connection, and knows that the watchdog may be off. */
   #released = false;
   #awaitsFirstLease = true;
+  /** When the longest grant ends. */
+  #entitledMs = -Infinity;
 
   constructor(watcher: RemoteWatcher, emit: (effect: WatcherEffect) => void) {
     this.#watcher = watcher;
@@ -43,33 +46,43 @@ export class DaemonWatchdog {
     this.#promised = watcher.promised === true;
   }
 
-  get timeoutMs(): number {
-    return this.#watcher.timeoutMs;
+  /** Undefined for a watchdog that has failed its test. */
+  get timeoutMs(): number | undefined {
+    return this.#watcher.proof === "failed" ? undefined : this.#watcher.timeoutMs;
   }
 
   /** To be called every {@link LEASE_INTERVAL_MS}; gives the request for the driver. */
   due(nowMs: number): FromRemote {
-    const { disks, timeoutMs } = this.#watcher;
+    const { disks, proof, timeoutMs } = this.#watcher;
     if (this.#released || (disks === 0 && !this.#required)) this.#report("well");
     // Only the disks count until then. Without a report, the watcher would take this daemon for stopped.
     else if (this.#awaitsFirstLease && !this.#required) this.#report("well", 0, false);
+    else if (nowMs - this.#entitledMs < LEASE_INTERVAL_MS) this.#reportGrant(nowMs);
     return {
       kind: "lease",
       askedMs: nowMs,
       timeoutMs,
       required: this.#required,
       promised: this.#promised,
+      ...(proof && { proof }),
     };
   }
 
   granted(
-    { askedMs, required, promised }: Extract<ToRemote, { kind: "lease" }>,
+    { askedMs, required, promised, forMs = 0 }: Extract<ToRemote, { kind: "lease" }>,
     nowMs: number,
   ): void {
     this.#promised = promised ?? this.#promised;
     this.#required = required || this.#promised;
     this.#awaitsFirstLease = false;
-    this.#report("well", Math.max(0, nowMs - askedMs));
+    // A poison pill is timed by the watchdog's timeout alone.
+    const longerMs = this.#watcher.disks === 0 ? forMs : 0;
+    this.#entitledMs = Math.max(this.#entitledMs, askedMs + longerMs);
+    this.#reportGrant(nowMs);
+  }
+
+  #reportGrant(nowMs: number): void {
+    this.#report("well", Math.max(0, nowMs - this.#entitledMs));
   }
 
   driverConnected(isPromised: boolean): void {

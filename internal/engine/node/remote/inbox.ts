@@ -176,6 +176,7 @@ export class RemoteInbox {
   #welcome(link: RemoteLink, welcome: Extract<FromRemote, { kind: "welcome" }>): void {
     if (link.phase !== "connecting") return;
     link.asksLeases = welcome.watchdogMs !== undefined;
+    this.#options.leases.connected(link.name, welcome.watchdogMs);
     if (!keepsPromise(link, welcome.watchdogMs, this.#options)) {
       this.#output.close(link);
       return this.#lifecycle.closed(link, "the promise of its watchdog is being withdrawn");

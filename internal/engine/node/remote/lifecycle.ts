@@ -107,6 +107,7 @@ export class RemoteLifecycle {
 
   /** Something came over the connection. */
   heard(link: RemoteLink): void {
+    link.quietMs = 0;
     if (link.silentSinceMs !== null) link.silentSinceMs = this.#options.monotonicMs();
   }
 
@@ -224,6 +225,10 @@ export class RemoteLifecycle {
     this.#excuseSilence(link, false);
     if (this.#silentMs(link) >= Math.max(SILENCE_MS, BACKOFF * link.patienceMs))
       return this.#lostInSilence(link);
+    const quietMs = link.quietMs;
+    if (quietMs >= link.mostQuietMs && !link.handedOver && this.#options.isAwaited(link))
+      return this.lost(link, `it asked for no lease for ${quietMs / 1000} s`, quietMs);
+    link.quietMs += TICK_MS;
     this.#output.setTimer(`tick:${link.name}`, TICK_MS);
     this.#options.tick(link);
   }

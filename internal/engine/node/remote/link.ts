@@ -81,6 +81,10 @@ export interface RemoteLink {
   warnedOfRights: boolean;
   /** It runs muster's daemon with an SBD watcher. */
   asksLeases: boolean;
+  /** For so long it has said nothing. Ticks count that, so a pause of this engine does not. */
+  quietMs: number;
+  /** After that, a node that asks for leases is lost. */
+  mostQuietMs: number;
   /** Whether this host has last wanted the promise of its watchdog; undefined before it has decided. */
   wasPromised?: boolean;
   /** What its watchdog was last checked against. */
@@ -126,6 +130,8 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     patienceMs: PATIENCE_MS,
     warnedOfRights: false,
     asksLeases: false,
+    quietMs: 0,
+    mostQuietMs: Infinity,
     watchdogWaitMs: null,
     watchdogPassedMs: null,
   };

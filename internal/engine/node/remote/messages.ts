@@ -14,6 +14,7 @@ import {
   OpStatus,
 } from "../../executor/mod.ts";
 import type { Vacancy, Watch } from "../../health/mod.ts";
+import { WatchdogProof } from "../../sbd/mod.ts";
 import { amount, type Fields, type MessageOf, message, reader } from "../message-schema.ts";
 import { failed } from "../tools/asked.ts";
 import { caller } from "../tools/calls.ts";
@@ -136,6 +137,8 @@ export const TO_REMOTE = [
     required: z.boolean(),
     /** The configuration says so too, or is about to. A host before 0.8.0 does not know. */
     promised: z.boolean().exactOptional(),
+    /** For so much longer. */
+    forMs: amount.exactOptional(),
   }),
   message("check", "driver", "Begins, changes or ends a health check", {
     id,
@@ -196,6 +199,7 @@ export const FROM_REMOTE = [
     required: z.boolean(),
     /** It has heard of the promise in the configuration. */
     promised: z.boolean().exactOptional(),
+    proof: WatchdogProof.exactOptional(),
   }),
   message("check-sample", "key", "The result of a health check has changed", {
     id,

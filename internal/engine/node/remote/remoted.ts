@@ -241,6 +241,7 @@ export class Remoted {
       this.#execute({ type: "execute", request });
     }
     this.#results = this.#results.filter((result) => !this.#isLeftToProbe(result));
+    const watchdogMs = this.#watchdog?.timeoutMs;
     this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
@@ -249,7 +250,7 @@ export class Remoted {
       failing: this.#monitors.failing.filter((result) => !this.#results.includes(result)),
       running: this.#running.all,
       checks: true,
-      ...(this.#watchdog && { watchdogMs: this.#watchdog.timeoutMs }),
+      ...(watchdogMs !== undefined && { watchdogMs }),
     });
     for (const result of this.#results) this.#peers.tell({ kind: "result", result });
     this.#results = [];
@@ -257,13 +258,18 @@ export class Remoted {
     const { drivenByPacemaker } = this.#peers;
     this.#execute({ type: "limit", operations: drivenByPacemaker ? PACEMAKER_OPERATIONS : 0 });
     this.#renewWatches();
+    this.#askForLease();
   }
 
   #renewLease(): void {
     if (this.#watchdog === undefined) return;
     this.#after(LEASE_INTERVAL_MS, () => this.#renewLease());
-    const request = this.#watchdog.due(this.#now.monotonicMs);
-    if (this.#leases) this.#peers.tell(request);
+    this.#askForLease();
+  }
+
+  #askForLease(): void {
+    const request = this.#watchdog?.due(this.#now.monotonicMs);
+    if (request !== undefined && this.#leases) this.#peers.tell(request);
   }
 
   #renewWatches(): void {

@@ -4,6 +4,7 @@ import { isGuest, usualNvpairs } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { type CibChange, findNodeState, isLeaving, leftRunning } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
+import { LEASE_MARGIN_MS, type RemoteLeases } from "../watchdog/remote-leases.ts";
 import type { RemotePromises } from "../watchdog/remote-promises.ts";
 import type { RemoteLink } from "./link.ts";
 import type { FromRemote } from "./messages.ts";
@@ -11,6 +12,7 @@ import type { RemoteOutput } from "./output.ts";
 import { awaitsProbes, inMaintenance, watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
+  leases: Pick<RemoteLeases, "connected" | "grant">;
   promises: Pick<RemotePromises, "of" | "review" | "withdraw">;
   cib(): Element;
   change(changes: CibChange[], reason?: "state"): void;
@@ -45,9 +47,6 @@ export function checkWatchdog(
   link.session?.checkWatchdog?.(waitMs, { passed, overdue });
 }
 
-/** A lease is fed on for a moment after it was asked for. */
-const LEASE_MARGIN_MS = 1_000;
-
 /** Answers muster's own daemon, which passes once it has heard that the cluster counts on its watchdog. */
 export function grantLease(
   link: RemoteLink,
@@ -58,19 +57,24 @@ export function grantLease(
   link.asksLeases = true;
   if (link.phase !== "up" || !options.mayGrantLease(link.name)) return;
   const waitMs = options.watchdogWaitMs(link.name);
-  const fits = waitMs !== null && request.timeoutMs + LEASE_MARGIN_MS <= waitMs;
+  const { timeoutMs, proof } = request;
+  const resetMs = proof === "failed" ? Infinity : Number(proof) || 0;
+  const fits = waitMs !== null && Math.max(timeoutMs + LEASE_MARGIN_MS, resetMs) <= waitMs;
   const required = fits && !isGuest(options.cib(), link.name);
   const passedMs = required && request.required ? waitMs : null;
   if (passedMs !== link.watchdogPassedMs) {
     link.watchdogPassedMs = passedMs;
     options.change([watchdogChecked(link.name, passedMs ?? 0)]);
   }
+  link.mostQuietMs = passedMs === null ? Infinity : timeoutMs;
+  const forMs = options.leases.grant(link.name, request, required ? waitMs : null);
   const promised = options.promises.review(link, request.promised === true);
   output.tell(link, {
     kind: "lease",
     askedMs: request.askedMs,
     required: required || promised,
     promised,
+    forMs,
   });
 }
 

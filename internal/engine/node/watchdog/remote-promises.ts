@@ -18,7 +18,6 @@ export class RemotePromises {
   readonly #parts: Parts;
   /** The members whose last engine here was of 0.8.0 or later. */
   readonly #current = new Set<number>();
-  #hasOlderMember = false;
   /** The changes that are on their way, by node. */
   readonly #writing = new Set<string>();
   readonly #withdrawing = new Set<string>();
@@ -36,7 +35,7 @@ export class RemotePromises {
     for (const [nodeId, { wallMs }] of offers)
       if (wallMs === undefined) this.#current.delete(nodeId);
       else this.#current.add(nodeId);
-    this.#hasOlderMember = offers.keys().some((nodeId) => !this.#current.has(nodeId));
+    this.#reviewed = null;
   }
 
   /** The wait that some member may trust for that node; undefined if none. Zero while it is being withdrawn. */
@@ -55,7 +54,8 @@ export class RemotePromises {
     const { configured } = this.#parts.names;
     // An older host would release the watchdog without a thought of the promise.
     const areAllCurrent = configured.every(({ nodeId }) => this.#current.has(nodeId));
-    const isPossible = !this.#hasOlderMember && (areAllCurrent || promisedMs !== undefined);
+    const isPossible =
+      !this.#parts.group.hasOlderMember && (areAllCurrent || promisedMs !== undefined);
     if (link.handedOver) return isBound;
     if (waitMs !== null && isPossible && !this.#mayBeLeftRunning(link)) {
       if (isBound && promisedMs !== waitMs) this.#write(name, waitMs);
@@ -141,7 +141,7 @@ export class RemotePromises {
     const resources = cib.first("configuration")?.first("resources");
     const connections = new Set(resources?.elements("primitive").map(({ id }) => id));
     for (const node of promisedWatchdogs(cib).keys())
-      if (this.#hasOlderMember || !connections.has(node)) this.withdraw(node);
+      if (group.hasOlderMember || !connections.has(node)) this.withdraw(node);
   }
 }
 

@@ -10,6 +10,7 @@ import {
   waitAfterLossMs,
 } from "../../sbd/mod.ts";
 import { recordedAttribute } from "../adapters/attributes.ts";
+import type { GroupMessage } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
 import { lastingProof } from "./lasting-proof.ts";
 
@@ -17,6 +18,15 @@ import { lastingProof } from "./lasting-proof.ts";
 interface Terms {
   leaseMs: number | null;
   proof: WatchdogProof | null;
+}
+
+type Release = Extract<GroupMessage, { kind: "remote-released" }>;
+
+/** The wait for a remote node. */
+interface RemoteWait {
+  operation: string;
+  /** What each member has answered. */
+  answers: Map<number, { dueMs: number; isLeased: boolean | undefined }>;
 }
 
 /**
@@ -31,6 +41,8 @@ export class ResetWaits {
   readonly #movedMs = new Map<number, number>();
   /** When each node last said that it obeys a fencing order. */
   readonly #obeyedMs = new Map<number, number>();
+  /** The last one for each remote node, by its name. */
+  readonly #remoteWaits = new Map<string, RemoteWait>();
   #quorateSinceMs = 0;
   /** What the present ring has last said about its contact with the other nodes. */
   #contact: (RingContact & { atMs: number }) | null = null;
@@ -83,6 +95,43 @@ export class ResetWaits {
     return () => this.#state(nodeId, orderedMs, fullMs);
   }
 
+  /** The same for a remote node. */
+  beginRemote(node: string, operation: string, fullMs: number): ResetWait | null {
+    if (!this.#parts.remoteLeases.isInEffect) return null;
+    const wait: RemoteWait = { operation, answers: new Map() };
+    const orderedMs = this.#parts.now.monotonicMs;
+    this.#remoteWaits.set(node, wait);
+    return () => this.#remoteState(wait, orderedMs, fullMs);
+  }
+
+  released(nodeId: number, { node, operation, dueInMs, isLeased }: Release): void {
+    const wait = this.#remoteWaits.get(node);
+    if (wait?.operation === operation)
+      wait.answers.set(nodeId, { dueMs: this.#parts.now.monotonicMs + dueInMs, isLeased });
+  }
+
+  /** Steps 5 and 6 of "The remote node". */
+  #remoteState({ answers }: RemoteWait, orderedMs: number, fullMs: number): ReturnType<ResetWait> {
+    const { lease, membership, names } = this.#parts;
+    if (membership.quorum?.quorate !== true || !lease.isInEffect) return "void";
+    const known = new Set(answers.values().map(({ isLeased }) => isLeased));
+    const leastMs = known.has(true) && !known.has(false) ? orderedMs : orderedMs + fullMs;
+    const endsMs = names.configured.map(({ nodeId }) =>
+      this.#hasEngine(nodeId)
+        ? (answers.get(nodeId)?.dueMs ?? Infinity)
+        : this.#endOfLostGrants(nodeId, fullMs),
+    );
+    return this.#stateAt(Math.max(leastMs, ...endsMs));
+  }
+
+  /** Nothing is known here of the remote node's watchdog, but that `fullMs` covers it. */
+  #endOfLostGrants(nodeId: number, fullMs: number): number {
+    const sinceMs = Math.max(this.#movedMs.get(nodeId) ?? 0, this.#quorateSinceMs);
+    if (this.#isInRing(nodeId))
+      return sinceMs + this.#parts.lease.lengthMs + REPORT_VALID_MS + fullMs;
+    return this.#endAfterLoss(nodeId, sinceMs, { proof: null, watchdogMs: fullMs / 2, fullMs });
+  }
+
   #hasEngine(nodeId: number): boolean {
     return this.#parts.group.members.some((member) => member.nodeId === nodeId);
   }
@@ -104,8 +153,17 @@ export class ResetWaits {
     const sinceMs = Math.max(this.#movedMs.get(nodeId) ?? 0, this.#quorateSinceMs);
     const endMs = this.#isInRing(nodeId)
       ? Math.max(orderedMs, sinceMs) + fullMs
-      : this.#endAfterLoss(nodeId, sinceMs, fullMs);
+      : this.#endAfterLoss(nodeId, sinceMs, {
+          proof,
+          watchdogMs: this.#parts.options.watchdog!.timeoutMs,
+          fullMs,
+        });
     assert(endMs > sinceMs, "the wait for a watchdog ends before it has begun");
+    return this.#stateAt(endMs);
+  }
+
+  #stateAt(endMs: number): ReturnType<ResetWait> {
+    const { lease, now } = this.#parts;
     // Step 6: unless this ring is confirmed, a member may have gone over to the lost node.
     return now.monotonicMs >= endMs && lease.confirmedMs >= endMs - REPORT_VALID_MS
       ? "over"
@@ -116,21 +174,24 @@ export class ResetWaits {
    * When the wait for a node outside the ring ends. Since `lostMs`, this side has had quorum
    * without that node.
    */
-  #endAfterLoss(nodeId: number, lostMs: number, fullMs: number): number {
+  #endAfterLoss(
+    nodeId: number,
+    lostMs: number,
+    { proof, ...unproven }: { proof: WatchdogProof | null; watchdogMs: number; fullMs: number },
+  ): number {
     if (this.#contact === null) return Infinity;
-    const { lease, options } = this.#parts;
+    const { lease } = this.#parts;
     const { atMs, partedMs, mergedMs } = this.#contact;
-    const { leaseMs, proof } = this.termsOf(nodeId);
+    const { leaseMs } = this.termsOf(nodeId);
     // Step 4: the lost node has not renewed its lease after this moment.
     const renewedMs = Math.max(atMs - (partedMs[nodeId] ?? mergedMs), this.#quorateSinceMs);
     // A reload may have lengthened the lease just before the loss.
     const expiredMs = renewedMs + Math.max(leaseMs ?? 0, lease.lengthMs);
     const fromMs = Math.max(lostMs, renewedMs);
-    const unproven = { watchdogMs: options.watchdog!.timeoutMs, fullMs };
     // Step 5: the rest of the lease, the watcher's trust in a report, and the watchdog.
     const waitMs = waitAfterLossMs(expiredMs - fromMs, proof, unproven);
     assert(fromMs + waitMs > expiredMs, "the wait for a watchdog ends within the lease");
     // A node that has announced no lease may follow the earlier rules.
-    return fromMs + Math.max(waitMs, leaseMs === null ? fullMs : 0);
+    return fromMs + Math.max(waitMs, leaseMs === null ? unproven.fullMs : 0);
   }
 }

@@ -1,3 +1,4 @@
+import { LEASE_ATTRIBUTE } from "../../sbd/mod.ts";
 import { needsOfNodes } from "../assign/guest-prerequisites.ts";
 import type { Action } from "../model/action.ts";
 import { A, Discovery, Needs, O, Variant } from "../model/constants.ts";
@@ -21,7 +22,9 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   const shutdowns: Action[] = [];
   let dcDown: Action | null = null;
   let unsafe = false;
-  const contested = ws.corrects.membersFencedFirst && !hasMajority(ws);
+  // Members have leases only where one side of a split can have quorum, as in a pair with an arbitrator.
+  const isExclusive = ws.nodes.some((node) => node.isDc && node.attributes.has(LEASE_ATTRIBUTE));
+  const contested = ws.corrects.membersFencedFirst && !hasMajority(ws) && !isExclusive;
   const rivals: Action[] = [];
   // Members come first: remote nodes wait for them, also in the chain of serial fencing.
   const nodes = contested ? ws.nodes.toSorted((a, b) => +a.isRemote - +b.isRemote) : ws.nodes;

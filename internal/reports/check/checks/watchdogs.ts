@@ -1,6 +1,6 @@
 /** Fencing by watchdog alone: whether it is proven, and whether it resets and waits no more than it must. */
 
-import { fencesItself, SBD_DISK_COUNT } from "../../../engine/fencer/mod.ts";
+import { checkedWatchdogs, fencesItself, SBD_DISK_COUNT } from "../../../engine/fencer/mod.ts";
 import {
   PROOF_ATTRIBUTE,
   proofIn,
@@ -27,6 +27,17 @@ function watched({ members, fencing, working }: Cluster): Node[] {
   );
 }
 
+/** With the remote nodes that are fenced by their watchdogs, or would be if those had passed their test. */
+function testable(cluster: Cluster): Node[] {
+  const { cib, config, nodes } = cluster.working;
+  const checked = checkedWatchdogs(cib);
+  const remotes = nodes.filter(
+    (node) =>
+      node.isBareRemote && node.online && (checked.has(node.name) || proofOf(node) !== null),
+  );
+  return [...watched(cluster), ...(config.fencingEnabled ? remotes : [])];
+}
+
 function proofOf({ attributes }: Node): WatchdogProof | null {
   return proofIn(attributes.get(PROOF_ATTRIBUTE));
 }
@@ -44,7 +55,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "critical",
     *find(cluster) {
-      for (const each of watched(cluster)) {
+      for (const each of testable(cluster)) {
         const [node, proof] = [each.name, proofOf(each)];
         if (typeof proof === "string")
           yield {
@@ -87,7 +98,7 @@ export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
     basis: "observed",
     severity: "notice",
     *find(cluster) {
-      const nodes = namesOf(watched(cluster).filter((node) => proofOf(node) === null));
+      const nodes = namesOf(testable(cluster).filter((node) => proofOf(node) === null));
       if (nodes.length > 0)
         yield {
           nodes,

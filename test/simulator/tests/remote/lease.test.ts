@@ -1,0 +1,95 @@
+/** Steps 4 to 6 of "The remote node" in internal/safety.md. */
+import { expect, test } from "bun:test";
+import { INIT_WATCHDOG_MS } from "../../world/watchdogs/init.ts";
+import { pairs, service } from "../clusters.ts";
+import { leasedSite } from "./leased-site.ts";
+
+type Site = ReturnType<typeof leasedSite>;
+
+/** No daemon may stop this by itself, so only the reset ends what runs there. */
+const HELD = {
+  resources: service("vm", [], pairs("meta_attributes", "m", { "allow-migrate": "true" })),
+};
+
+function msUntilMoved({ cluster, home }: Site, from: string): number {
+  const begunMs = cluster.elapsedMs;
+  expect(cluster.runUntil(() => !["", from].includes(home()), 120_000)).toBe(true);
+  expect(cluster.world.violations).toEqual([]);
+  return cluster.elapsedMs - begunMs;
+}
+
+function fence({ cluster }: Site, by: string): void {
+  const order = { node: "far1", action: "reboot", timeoutS: 120, delayS: 0, toleranceS: 0 };
+  cluster.machine(by).request("fence", order, () => {});
+}
+
+/** node2 has been the host before, and so takes the daemon for one that lives on grants. */
+function withFormerHost(): Site {
+  const site = leasedSite(HELD);
+  for (const host of ["node2", "node1"]) {
+    const input = `<rsc_location id="place-far1" rsc="far1" node="${host}" score="INFINITY"/>`;
+    site.cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+    site.cluster.run(40_000);
+  }
+  return site;
+}
+
+test.each(["power", "cut"])("a loss of %s costs little more than a member's", (kind) => {
+  const member = leasedSite();
+  const input = '<rsc_location id="there" rsc="app" node="node3" score="INFINITY"/>';
+  member.cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  member.cluster.run(30_000);
+  member.cluster.machine("node3").powerOff();
+  const site = leasedSite();
+  site.cluster.run(30_000);
+  if (kind === "cut") site.cut("far1");
+  else site.remote.machine.powerOff();
+  expect(msUntilMoved(site, "far1")).toBeLessThan(msUntilMoved(member, "node3") + 5_000);
+});
+
+test.each([2, 3] as const)("it outlives its host's power loss, among %d nodes", (nodes) => {
+  const { cluster, home, remote } = leasedSite({ nodes });
+  const from = cluster.log.length;
+  cluster.machine("node1").powerOff();
+  cluster.run(90_000);
+  expect([remote.resets, home(), cluster.world.violations]).toEqual([0, "far1", []]);
+  expect(cluster.log.slice(from).filter((line) => line.includes("stop app"))).toEqual([]);
+});
+
+test("step 4: it is reset no later than its host would be", () => {
+  const { cluster, network, remote } = leasedSite(HELD);
+  const leaseMs = Number(
+    /#watchdog-lease" value="(\d+)/.exec(cluster.cib("node1", { operation: "query" }).output!)![1],
+  );
+  cluster.ring.pause(1);
+  for (const other of ["node2", "node3"]) network.cut(other, ["replication"]);
+  cluster.run(leaseMs + INIT_WATCHDOG_MS + 500);
+  expect(remote.resets).toBe(1);
+});
+
+test("step 5: the wait outlasts the last grant", () => {
+  const site = leasedSite(HELD);
+  site.cluster.run(30_000);
+  site.cut("far1");
+  msUntilMoved(site, "far1");
+});
+
+test("step 5: also that of an engine which has crashed", () => {
+  const site = withFormerHost();
+  const { cluster } = site;
+  site.cut("far1");
+  cluster.machine("node1").killEngine();
+  cluster.machine("node1").startEngine();
+  cluster.run(2_000);
+  fence(site, "node2");
+  msUntilMoved(site, "far1");
+});
+
+test("step 6: and that of a host which is lost", () => {
+  const site = withFormerHost();
+  site.cut("far1");
+  site.cluster.machine("node1").powerOff();
+  site.cluster.run(8_000);
+  fence(site, "node2");
+  msUntilMoved(site, "far1");
+});
