@@ -16,6 +16,7 @@ export {
   type RemotedEvent,
   type RemotedOptions,
 } from "./remote/remoted.ts";
+export { emptyingObstacle, GRACE_SHARE } from "./remote/self-emptying.ts";
 export type { RemoteProtocol } from "./remote/session.ts";
 export { readSbdAttribute, SBD_ATTRIBUTE } from "./sbd-attribute.ts";
 export { START_STATE } from "./start-state.ts";

@@ -61,10 +61,12 @@ export const CHINESE_FORECASTS: Record<keyof typeof ENGLISH_FORECASTS, string> =
   "forecast.twice-unfenced": "{resource} 可能重复运行：{node} 未被隔离，可能仍在运行。",
   "forecast.reset-for.dlm": "DLM（{resources}）依赖于离开的节点被复位",
   "forecast.reset-for.migration": "{resources} 可能正在迁移到该节点而未被察觉",
+  "forecast.reset-for.no-lease":
+    "只有在 watchdog-lease=true 且所有节点都运行 muster 0.8.0 时，远程节点才会自行停止其服务",
   "forecast.reset-for.not-stopped":
     "由于维护模式、is-managed=false 或停止失败，集群不会停止 {resources}",
   "forecast.reset-for.policy": "no-quorum-policy 要求如此",
-  "forecast.reset-for.remote": "没有集群，远程节点无法停止其服务",
+  "forecast.reset-for.remote": "由于 {resources}，远程节点不得自行停止其服务",
   "forecast.reset-for.slow-stops":
     "根据最近记录的时间，停止 {resources} 所需的时间接近或超过看门狗的超时",
   "forecast.switch-restart-resets": "失去法定人数（例如交换机重启）会导致 {nodes} 被复位：{why}",

@@ -66,10 +66,13 @@ export const ENGLISH_FORECASTS = {
     "{resource} could run twice: {node} is not fenced, and may still be running.",
   "forecast.reset-for.dlm": "DLM ({resources}) counts on the reset of a node that has left",
   "forecast.reset-for.migration": "{resources} could be migrating there unnoticed",
+  "forecast.reset-for.no-lease":
+    "a remote node stops its services by itself only with watchdog-lease=true, and muster 0.8.0 on all nodes",
   "forecast.reset-for.not-stopped":
     "the cluster would not stop {resources}, because of maintenance, is-managed=false or a failed stop",
   "forecast.reset-for.policy": "no-quorum-policy asks for that",
-  "forecast.reset-for.remote": "a remote node cannot stop its services without the cluster",
+  "forecast.reset-for.remote":
+    "because of {resources}, a remote node must not stop its services by itself",
   "forecast.reset-for.slow-stops":
     "by their last recorded times, the stops of {resources} take about as long as the watchdog's timeout, or longer",
   "forecast.switch-restart-resets":

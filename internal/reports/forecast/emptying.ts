@@ -7,6 +7,7 @@ import {
   stopsWithoutQuorum,
 } from "../../engine/controller/mod.ts";
 import { checkedWatchdogs } from "../../engine/fencer/mod.ts";
+import { emptyingObstacle, GRACE_SHARE } from "../../engine/node/mod.ts";
 import { LEASE_ATTRIBUTE } from "../../engine/sbd/mod.ts";
 import {
   lookOf,
@@ -23,7 +24,7 @@ import { type OrderedAction, walkGraph } from "./walk.ts";
 
 /** What keeps a node from proving that it is empty. */
 interface ResetCause {
-  kind: "policy" | "not-stopped" | "dlm" | "migration" | "slow-stops" | "remote";
+  kind: "policy" | "not-stopped" | "dlm" | "migration" | "slow-stops" | "remote" | "no-lease";
   resources: string[];
 }
 
@@ -55,6 +56,22 @@ export function resetCause(
   const others = statesOf(cib).filter(({ id }) => id !== node.id);
   const arriving = mayArrive(lookOf(cib, node.name, options)?.migrants ?? [], others);
   return arriving.length === 0 ? null : { kind: "migration", resources: arriving };
+}
+
+/** The same for a remote node with a watchdog, which stops its services one after the other. */
+function remoteCause(working: WorkingSet, node: Node, watchdogMs = Infinity): ResetCause | null {
+  if (!hasLease(node)) return { kind: "no-lease", resources: [] };
+  const { cib, nowSeconds } = working;
+  const obstacle = emptyingObstacle({ cib, nowMs: 1000 * nowSeconds }, node.name);
+  if (obstacle !== null) return obstacle;
+  const times = timesTaken(cib);
+  const stops = node.active.map(
+    ({ configId }) => [configId, times.get(`${configId} stop`) ?? 0] as const,
+  );
+  const tookMs = stops.reduce((sum, [, ms]) => sum + ms, 0);
+  if (tookMs <= (1 - GRACE_SHARE) * watchdogMs - NOT_FOR_STOPS_MS) return null;
+  const slow = stops.filter(([, ms]) => ms >= NOT_FOR_STOPS_MS / 2);
+  return { kind: "slow-stops", resources: (slow.length > 0 ? slow : stops).map(([id]) => id) };
 }
 
 /** What would not be stopped; how long the longest chain of stops would take, and the resources in it. */
@@ -115,7 +132,8 @@ export function switchRestartResets(
 ): { kind: ResetCause["kind"]; nodes: string[]; resources: string[]; text: Message }[] {
   const checked = checkedWatchdogs(working.cib);
   const causeOf = (node: Node): ResetCause | null => {
-    if (node.isRemote) return checked.has(node.name) ? { kind: "remote", resources: [] } : null;
+    if (node.isRemote)
+      return checked.has(node.name) ? remoteCause(working, node, watchdogMs) : null;
     // A single node keeps its quorum.
     const hasPeers = working.nodes.some((other) => other !== node && !other.isRemote);
     return hasPeers && hasLease(node) ? resetCause(working, node, watchdogMs) : null;
@@ -128,7 +146,7 @@ export function switchRestartResets(
     const nodes = all.map(({ node }) => node);
     const resources = [...new Set(all.flatMap((each) => each.resources))];
     const why =
-      kind === "policy" || kind === "remote"
+      kind === "policy" || kind === "no-lease"
         ? say(`forecast.reset-for.${kind}`)
         : say(`forecast.reset-for.${kind}`, { resources: nameList(resources) });
     const text = say("forecast.switch-restart-resets", { nodes: nameList(nodes), why });

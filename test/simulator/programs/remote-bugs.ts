@@ -3,6 +3,7 @@ import type { Bug } from "./hunt.ts";
 
 const PROMISE = "simulator/tests/remote/promise";
 const LEASE = "simulator/tests/remote/lease";
+const EMPTYING = "simulator/tests/remote/emptying";
 
 export const REMOTE_BUGS: readonly Bug[] = [
   {
@@ -60,5 +61,21 @@ export const REMOTE_BUGS: readonly Bug[] = [
     from: "this.#endOfLostGrants(nodeId, fullMs),",
     to: "0,",
     test: [LEASE, "step 6"],
+  },
+  {
+    name: "daemon-believes-its-stop",
+    step: "remote node 7",
+    file: "engine/node/remote/daemon-emptying.ts",
+    from: 'if (action === "stop") this.#stopped.add(resource);\n    else this',
+    to: "this",
+    test: [EMPTYING, "step 7"],
+  },
+  {
+    name: "empty-daemon-obeys-a-late-start",
+    step: "remote node 8",
+    file: "engine/node/remote/remoted.ts",
+    from: "return this.#disconnect();\n        for",
+    to: ";\n        for",
+    test: [EMPTYING, "step 8"],
   },
 ];

@@ -181,6 +181,7 @@ export class Inbox {
         return;
       case "idle":
         leaving.idle(message.tokens);
+        this.#parts.remoteLeases.idle(message.tokens);
         for (const token of message.tokens) waiting.arrived(token, { ok: true, value: {} });
         return;
       case "ask-status":

@@ -70,9 +70,9 @@ export class DaemonPeers {
     if (before === null) return;
     if (session instanceof DaemonSession && session.stock) {
       session.replaced();
-      if (this.#predecessor !== null && this.#predecessor !== peer) this.#close(this.#predecessor);
+      if (this.#predecessor !== null && this.#predecessor !== peer) this.close(this.#predecessor);
       this.#predecessor = before;
-    } else this.#close(before);
+    } else this.close(before);
   }
 
   /** Pacemaker has the former driver finish what migrates to or from this node along with the connection. */
@@ -95,11 +95,11 @@ export class DaemonPeers {
 
   #closeLater(peer: number): void {
     this.#options.after(Limits.remoteBystanderMs, () => {
-      if (peer !== this.driver && peer !== this.#predecessor) this.#close(peer);
+      if (peer !== this.driver && peer !== this.#predecessor) this.close(peer);
     });
   }
 
-  #close(peer: number): void {
+  close(peer: number): void {
     if (this.#sessions.delete(peer)) this.#options.emit({ type: "close", peer });
   }
 }

@@ -1,5 +1,6 @@
 import type { ClusterReport, WatchdogProof } from "../../sbd/mod.ts";
 import type { FromRemote, ToRemote } from "./messages.ts";
+import { GRACE_SHARE } from "./self-emptying.ts";
 
 export const LEASE_INTERVAL_MS = 500;
 
@@ -36,6 +37,10 @@ export class DaemonWatchdog {
   /** The cluster has ended the connection, and knows that the watchdog may be off. */
   #released = false;
   #awaitsFirstLease = true;
+  /** The cluster has ordered its reset. */
+  #isCondemned = false;
+  /** When it last fed because nothing ran here. */
+  #emptyMs = -Infinity;
   /** When the longest grant ends. */
   #entitledMs = -Infinity;
 
@@ -51,10 +56,27 @@ export class DaemonWatchdog {
     return this.#watcher.proof === "failed" ? undefined : this.#watcher.timeoutMs;
   }
 
+  /** The cluster may be waiting for this node's reset. */
+  isInDoubt(nowMs: number): boolean {
+    return this.#required && nowMs > this.#entitledMs;
+  }
+
+  /** It has fed its watchdog beyond its last grant, so it may count as fenced by now. */
+  hasOutlivedGrant(nowMs: number): boolean {
+    return this.#emptyMs > this.#entitledMs && this.isInDoubt(nowMs);
+  }
+
+  /** No other host has taken over in the time that it has for that. */
+  isAbandoned(nowMs: number): boolean {
+    const { disks, timeoutMs } = this.#watcher;
+    return disks === 0 && !this.#isCondemned && this.isInDoubt(nowMs - GRACE_SHARE * timeoutMs);
+  }
+
   /** To be called every {@link LEASE_INTERVAL_MS}; gives the request for the driver. */
-  due(nowMs: number): FromRemote {
+  due(nowMs: number, isEmpty: boolean): Extract<FromRemote, { kind: "lease" }> {
     const { disks, proof, timeoutMs } = this.#watcher;
-    if (this.#released || (disks === 0 && !this.#required)) this.#report("well");
+    if (isEmpty) this.#emptyMs = nowMs;
+    if (this.#released || (disks === 0 && (isEmpty || !this.#required))) this.#report("well");
     // Only the disks count until then. Without a report, the watcher would take this daemon for stopped.
     else if (this.#awaitsFirstLease && !this.#required) this.#report("well", 0, false);
     else if (nowMs - this.#entitledMs < LEASE_INTERVAL_MS) this.#reportGrant(nowMs);
@@ -69,9 +91,10 @@ export class DaemonWatchdog {
   }
 
   granted(
-    { askedMs, required, promised, forMs = 0 }: Extract<ToRemote, { kind: "lease" }>,
+    { askedMs, required, promised, forMs = 0, isLast }: Extract<ToRemote, { kind: "lease" }>,
     nowMs: number,
   ): void {
+    this.#isCondemned ||= isLast === true;
     this.#promised = promised ?? this.#promised;
     this.#required = required || this.#promised;
     this.#awaitsFirstLease = false;
@@ -111,7 +134,7 @@ export class DaemonWatchdog {
 
   #report(state: ClusterReport["state"], ageMs = 0, replacesDisks = true): void {
     const report = {
-      state,
+      state: this.#isCondemned ? "fenced" : state,
       required: this.#required,
       promised: this.#promised,
       replacesDisks,

@@ -128,8 +128,13 @@ export class RemoteLinks {
   /** The cluster waits for a node's watchdog, which sbd feeds for as long as it reaches the cluster. */
   selfFence(name: string): void {
     const link = this.#links.get(name);
-    if (link !== undefined && link.phase !== "lost")
-      this.#lifecycle.lost(link, "it must fence itself");
+    if (link === undefined || link.phase === "lost") return;
+    if (link.phase === "up" && link.asksLeases) {
+      this.#output.tell(link, { kind: "lease", askedMs: 0, required: true, isLast: true });
+      // The message must not be discarded with the connection.
+      this.#output.close(link);
+    }
+    this.#lifecycle.lost(link, "it must fence itself");
   }
 
   /**

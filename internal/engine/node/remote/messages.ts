@@ -139,6 +139,12 @@ export const TO_REMOTE = [
     promised: z.boolean().exactOptional(),
     /** For so much longer. */
     forMs: amount.exactOptional(),
+    /** When that is over, it may stop its services instead of being reset. */
+    mayEmpty: z.literal(true).exactOptional(),
+    /** The cluster has probed all its resources there since the connection was made. */
+    isProbed: z.literal(true).exactOptional(),
+    /** The node is being fenced, and is to feed its watchdog no more. */
+    isLast: z.literal(true).exactOptional(),
   }),
   message("check", "driver", "Begins, changes or ends a health check", {
     id,
@@ -200,6 +206,8 @@ export const FROM_REMOTE = [
     /** It has heard of the promise in the configuration. */
     promised: z.boolean().exactOptional(),
     proof: WatchdogProof.exactOptional(),
+    /** Some host has told it `isProbed`. */
+    isProbed: z.boolean().exactOptional(),
   }),
   message("check-sample", "key", "The result of a health check has changed", {
     id,

@@ -13,8 +13,10 @@ import {
 import { Complaints } from "../complaints.ts";
 import { RunningParameters } from "../history/running-parameters.ts";
 import { START_STATE } from "../start-state.ts";
+import { bringsUp } from "../stray-copies.ts";
 import type { NodeEffect, NodeEvent } from "../types.ts";
 import { type CheckEffect, DaemonChecks } from "./daemon-checks.ts";
+import { DaemonEmptying } from "./daemon-emptying.ts";
 import { DaemonFailures } from "./daemon-failures.ts";
 import { DaemonMonitors } from "./daemon-monitors.ts";
 import { DaemonPeers, type PeerEffect } from "./daemon-peers.ts";
@@ -74,6 +76,11 @@ export class Remoted {
   readonly #peers: DaemonPeers;
   readonly #tools: DaemonTools;
   readonly #checks: DaemonChecks;
+  readonly #emptying = new DaemonEmptying({
+    busy: () => this.#executor.busy(),
+    execute: (request) => this.#execute({ type: "execute", request }),
+    log: (level, message) => this.#log(level, message),
+  });
   #results: OperationResult[] = [];
   readonly #monitors: DaemonMonitors;
   readonly #failures = new DaemonFailures();
@@ -171,10 +178,8 @@ export class Remoted {
   }
 
   #obey(peer: number, message: ToRemote): void {
-    if (message.kind === "hello") {
-      this.#greet(peer, message);
-      return;
-    }
+    if (message.kind === "hello")
+      return this.#emptying.isWorking ? this.#peers.close(peer) : this.#greet(peer, message);
     if (message.kind === "order" && this.#peers.stillOperates(peer)) return this.#follow(message);
     // Else one that was replaced has no more to say.
     if (peer !== this.#peers.driver) return;
@@ -186,6 +191,7 @@ export class Remoted {
   #follow(message: Exclude<ToRemote, { kind: "hello" }>): void {
     switch (message.kind) {
       case "order":
+        if (message.events.some((event) => this.#comesTooLate(event))) return this.#disconnect();
         for (const event of message.events) {
           if (event.type === "forget") this.#running.drop(event.resource);
           if (event.type === "execute") this.#failures.ordered(event.request);
@@ -199,6 +205,7 @@ export class Remoted {
       case "watch-line":
         return this.#tools.line(message.id, message.line);
       case "lease":
+        this.#emptying.granted(message);
         return this.#watchdog?.granted(message, this.#now.monotonicMs);
       case "check":
         return this.#checks.order(message);
@@ -219,6 +226,24 @@ export class Remoted {
     }
   }
 
+  /** Step 8: an empty node outlives its lease, so it may count as fenced by now. */
+  #comesTooLate(event: ExecutorEvent): boolean {
+    if (event.type !== "execute" || !bringsUp(event.request)) return false;
+    return this.#watchdog?.hasOutlivedGrant(this.#now.monotonicMs) === true;
+  }
+
+  /** The next host finds a daemon without monitors, and probes everything. */
+  #disconnect(): void {
+    const { driver } = this.#peers;
+    this.#endMonitors();
+    this.#results = [];
+    if (driver === null) return;
+    this.#peers.close(driver);
+    this.#peers.driver = null;
+    this.#tools.driverLost();
+    this.#checks.end();
+  }
+
   #greet(peer: number, hello: Extract<ToRemote, { kind: "hello" }>): void {
     if (peer !== this.#peers.driver) {
       this.#tools.driverChanged();
@@ -228,6 +253,7 @@ export class Remoted {
     this.#out.push(recorded({ kind: "driver-connected", node: hello.from, remote: hello.remote }));
     this.#checks.end();
     this.#leases = hello.leases === true;
+    if (!this.#leases) this.#emptying.granted({});
     this.#watchdog?.driverConnected(hello.promised === true);
     this.#probesFail = hello.notFenced === true;
     if (!this.#probesFail) this.#failures.settle();
@@ -264,12 +290,19 @@ export class Remoted {
   #renewLease(): void {
     if (this.#watchdog === undefined) return;
     this.#after(LEASE_INTERVAL_MS, () => this.#renewLease());
+    if (this.#emptying.canBegin && this.#watchdog.isAbandoned(this.#now.monotonicMs)) {
+      this.#disconnect();
+      this.#emptying.begin();
+    }
     this.#askForLease();
+    const isLeft = this.#peers.driver === null && !this.#emptying.isWorking;
+    if (this.#stopping && isLeft) this.#exit("no cluster node is connected");
   }
 
   #askForLease(): void {
-    const request = this.#watchdog?.due(this.#now.monotonicMs);
-    if (request !== undefined && this.#leases) this.#peers.tell(request);
+    const request = this.#watchdog?.due(this.#now.monotonicMs, this.#emptying.isEmpty);
+    if (request !== undefined && this.#leases)
+      this.#peers.tell({ ...request, isProbed: this.#emptying.isProbed });
   }
 
   #renewWatches(): void {
@@ -322,6 +355,7 @@ export class Remoted {
 
   #exit(why: string): void {
     this.#log("notice", `Ending: ${why}`);
+    if (this.#emptying.isEmpty) this.#watchdog?.release(true);
     this.#watchdog?.leave(this.#running.all.length > 0);
     this.#out.push({ type: "exit", code: ExitCode.OK, clean: true });
   }
@@ -355,6 +389,10 @@ export class Remoted {
 
   #report(result: OperationResult): void {
     this.#running.note(result);
+    const isEntitled = this.#watchdog?.isInDoubt(this.#now.monotonicMs) !== true;
+    const isLate = this.#emptying.isWorking;
+    // The next host probes what has ended since the connection was given up.
+    if (this.#emptying.noted(result, isEntitled) || isLate) return;
     if (this.#isLeftToProbe(result)) return;
     // In the history that Pacemaker has just erased, it would take the place of the probe.
     if (!this.#monitors.isNews(result) && this.#peers.drivenByPacemaker) return;

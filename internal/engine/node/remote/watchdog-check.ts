@@ -67,14 +67,14 @@ export function grantLease(
     options.change([watchdogChecked(link.name, passedMs ?? 0)]);
   }
   link.mostQuietMs = passedMs === null ? Infinity : timeoutMs;
-  const forMs = options.leases.grant(link.name, request, required ? waitMs : null);
+  const terms = options.leases.grant(link.name, request, required ? waitMs : null);
   const promised = options.promises.review(link, request.promised === true);
   output.tell(link, {
     kind: "lease",
     askedMs: request.askedMs,
     required: required || promised,
     promised,
-    forMs,
+    ...terms,
   });
 }
 

@@ -1,18 +1,11 @@
 /** Steps 1 to 3 of "The remote node" in internal/safety.md: the promise of its watchdog in the configuration. */
-import { withoutInstance } from "../../../foundations/base/mod.ts";
-import {
-  historiesOf,
-  promisedWatchdogs,
-  promisePairs,
-  propertiesOf,
-  WATCHDOG_PROMISE,
-} from "../../../foundations/cib/mod.ts";
+import { promisedWatchdogs, promisePairs, WATCHDOG_PROMISE } from "../../../foundations/cib/mod.ts";
 import { Element, xpathLiteral } from "../../../foundations/xml/mod.ts";
-import { type CibChange, findNodeState, showsRunning } from "../../controller/mod.ts";
+import type { CibChange } from "../../controller/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { RemoteLink } from "../remote/link.ts";
-import { awaitsProbes, inMaintenance } from "../remote/state.ts";
-import { isInMaintenance, isManaged } from "../watched-services.ts";
+import { isHandsOff, runningOn, unmanagedOn } from "../remote/self-emptying.ts";
+import { awaitsProbes } from "../remote/state.ts";
 
 export class RemotePromises {
   readonly #parts: Parts;
@@ -71,18 +64,9 @@ export class RemotePromises {
 
   /** Whether a stop of its connection or its daemon would leave a service running. */
   #mayBeLeftRunning(link: RemoteLink): boolean {
-    const parts = this.#parts;
-    const { cib } = parts;
-    const state = findNodeState(cib, link.name);
-    const running = state === null ? [] : historiesOf(state).filter(showsRunning);
-    const isHandsOff =
-      inMaintenance(state) ||
-      isInMaintenance(cib, link.name) ||
-      propertiesOf(parts).get("maintenance-mode");
-    if (isHandsOff) return running.length > 0 || awaitsProbes(cib, link);
-    const isConfigured = (id: string): boolean =>
-      cib.first("configuration")?.byId(withoutInstance(id), "primitive") != null;
-    return running.some(({ id }) => isConfigured(id) && !isManaged(parts, link.name, id));
+    const [parts, { name }] = [this.#parts, link];
+    if (!isHandsOff(parts, name)) return unmanagedOn(parts, name).length > 0;
+    return runningOn(parts.cib, name).length > 0 || awaitsProbes(parts.cib, link);
   }
 
   /** It is never held back for a later moment, when it might be untrue. */

@@ -10,7 +10,7 @@ const ORDERED = {
   constraints: `${place("base", "node1")}<rsc_order id="o" first="base" then="app"/>`,
 };
 
-test.each([{}, ORDERED])("a restart of the switch resets no member (%#)", (wishes) => {
+test.each([{}, ORDERED])("a restart of the switch resets no machine (%#)", (wishes) => {
   const { cluster, cut, home, named, remote, resets } = leasedSite(wishes);
   const foretold = named();
   const heal = cut("all");
@@ -18,7 +18,7 @@ test.each([{}, ORDERED])("a restart of the switch resets no member (%#)", (wishe
   heal();
   cluster.run(60_000);
   expect([resets, home(), cluster.world.violations]).toEqual([[], "far1", []]);
-  expect(foretold).toEqual(remote.resets > 0 ? ["far1"] : []);
+  expect([foretold, remote.resets]).toEqual([[], 0]);
 });
 
 test("a host that is cut off lives on, and another takes its connection over", () => {
