@@ -70,6 +70,9 @@ export class Wire {
   constructor(options: Partial<RemoteLinksOptions> = {}) {
     this.links = new RemoteLinks({
       health: { connected() {}, heard() {}, operationBegins() {}, operationEnded() {} },
+      leases: { connected() {}, grant: () => ({ forMs: 0 }) },
+      promises: { of: () => undefined, review: () => false, withdraw() {} },
+      declined: () => {},
       cib: () => new Element("cib"),
       watch: () => {},
       mayGrantLease: () => true,

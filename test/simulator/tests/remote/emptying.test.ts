@@ -59,7 +59,7 @@ test("step 7: a stop that lies ends in the reset", () => {
 });
 
 test("step 8: a start that arrives after the fencing is not carried out", () => {
-  const { cluster, cut, home } = leasedSite();
+  const { cluster, cut, home, remote } = leasedSite();
   const prefer = (node: string): void => {
     const input = `<rsc_location id="place-app" rsc="app" node="${node}" score="INFINITY"/>`;
     cluster.cib("node1", { operation: "modify", scope: "constraints", input });
@@ -70,7 +70,9 @@ test("step 8: a start that arrives after the fencing is not carried out", () => 
   prefer("far1");
   expect(cluster.runUntil(() => home() === "", 5_000)).toBe(true);
   expect(cluster.runUntil(() => home() !== "", 200_000)).toBe(true);
+  // A new connection would end the old one before its order arrives.
+  for (const { name } of cluster.machines) remote.machine.distrusted.add(name);
   heal();
-  cluster.run(200_000);
-  expect([home(), cluster.world.violations]).toEqual(["far1", []]);
+  cluster.run(130_000);
+  expect([home(), cluster.world.violations]).toEqual([expect.stringMatching(/^node\d$/), []]);
 });

@@ -13,7 +13,7 @@ function withoutLease(earlierReport: Stage["cluster"]): Stage {
     stage.cluster = { ...effect.report, silentSinceMs: stage.queue.nowMs - effect.ageMs };
   });
   const due = (): void => {
-    daemon.due(stage.queue.nowMs);
+    daemon.due(stage.queue.nowMs, false);
     stage.queue.after(LEASE_INTERVAL_MS, due);
   };
   due();
