@@ -162,7 +162,9 @@ function settingsOnly(original: Element): Element {
 }
 
 function isEmptyHolder(element: Element): boolean {
-  const isHolder = HOLDERS.includes(element.name) && element.name !== "node";
+  // A remote node's entry comes and goes with its attributes.
+  const isMember = element.name === "node" && element.get("type") !== "remote";
+  const isHolder = HOLDERS.includes(element.name) && !isMember;
   return isHolder && element.first() === null && !element.has("id-ref");
 }
 

@@ -1,7 +1,14 @@
 /** Describes a change of the configuration by what the administrator did: "moved web to node2". */
 
 import { isTrue } from "../base/mod.ts";
-import { isApplyStop, type JobBan, jobOfBan, readJobBan, writerOf } from "../cib/mod.ts";
+import {
+  isApplyStop,
+  type JobBan,
+  jobOfBan,
+  readJobBan,
+  WATCHDOG_PROMISE,
+  writerOf,
+} from "../cib/mod.ts";
 import { type Code, type Message, say } from "../messages/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { constraintSummary } from "./constraints.ts";
@@ -35,6 +42,9 @@ export function isSetting(element: Element): boolean {
     writerOf("property", element.get("name") ?? "")
   )
     return false;
+  // The connection is what makes a remote node, and the cluster makes the promise.
+  const isRemoteEntry = element.name === "node" && element.get("type") === "remote";
+  if (isRemoteEntry || element.get("name") === WATCHDOG_PROMISE) return false;
   if (element.name === "nvpair" || element.parent?.name === "constraints") return true;
   if (isApplyStop(element)) return false;
   return element.id !== "" && !CONTAINERS.test(element.name) && !element.ancestor("constraints");

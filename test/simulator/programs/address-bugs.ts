@@ -26,8 +26,8 @@ export const ADDRESS_BUGS: readonly Bug[] = [
     name: "deaf-node-trusts-silence",
     step: "early address 3",
     file,
-    from: "if (this.#hasNetwork(resource)) {",
-    to: "if (this.#hasNetwork(resource) || held) {",
+    from: "this.#hasNetwork(resource, held.node)",
+    to: "held",
     test: [TESTS, "whose own network"],
   },
   {
@@ -66,8 +66,8 @@ export const ADDRESS_BUGS: readonly Bug[] = [
   {
     name: "second-copy-is-not-announced",
     file,
-    from: "health.announce(resource);",
-    to: "void health;",
+    from: "this.#healthOf(node)?.announce(resource);",
+    to: ";",
     step: "early address 6",
     test: [TESTS, "step 6"],
   },

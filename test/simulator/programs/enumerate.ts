@@ -28,7 +28,7 @@ import { SeededRandom } from "../world/random.ts";
 const FOUND = 3;
 const TELL_EVERY_MS = 60_000;
 /** Half of the random runs are on the default pair. */
-const DRAWN = "pair,three,pair,pair-devices,pair,three";
+const DRAWN = "pair,three,pair,pair-devices,pair,remote,pair,pair-remote";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -44,7 +44,9 @@ const { values, positionals } = parseArgs({
   },
 });
 const isRandom = values.hours !== undefined;
-const clusters = (values.cluster ?? (isRandom ? DRAWN : "pair,three")).split(",") as ClusterName[];
+const clusters = (values.cluster ?? (isRandom ? DRAWN : "pair,three,remote")).split(
+  ",",
+) as ClusterName[];
 const tally = new Tally();
 const hours = new Map<string, number>();
 

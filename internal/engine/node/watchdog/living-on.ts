@@ -11,6 +11,7 @@ import type { Parts } from "../parts.ts";
 /** What an engine says about itself, and would say again after a boot. An unfencing does not outlast one. */
 const OF_THE_ENGINE = /^(shutdown$|#(?!node-unfenced|digests-))/;
 
+/** In this time, an engine that was started again has its connections back. */
 const TAKE_OVER_MS = 3_000;
 
 export class LivingOn {
@@ -55,7 +56,6 @@ export class LivingOn {
       this.#doneMs.remotes = this.#parts.lease.confirmedMs;
       remotes.letGo(true, forget);
     }
-    // An engine that has just started is still taking its connections over.
     if (emptying.stopsAll && now.monotonicMs > options.startedAt.monotonicMs + TAKE_OVER_MS)
       remotes.letGo(false, forget);
   }

@@ -34,6 +34,11 @@ export class Remote {
       cluster.note(REMOTE, "watchdog", "was not fed: reset");
       queue.after(rebootMs, () => this.boot());
     };
+    // A member forgets that its start of the connection has failed when the daemon answers again.
+    cluster.onNote.push((who, text) => {
+      if (/answers again|^Giving up the connection|has taken over the connection/.test(text))
+        cluster.onCleanup?.(REMOTE, who);
+    });
     const starting = new Set<string>();
     world.apart.set(REMOTE, (deed) => {
       const { resource, action, rc } = deed;

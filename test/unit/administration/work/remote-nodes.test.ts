@@ -1,8 +1,11 @@
 /** Planned work and the status beside a remote node. */
 import { expect, test } from "bun:test";
+import { unfenceableRemote } from "../../../../internal/administration/pcs/stonith/lost-fencing.ts";
 import { planOf } from "../../../../internal/administration/rolling/mod.ts";
 import { objections, snapshotOf } from "../../../../internal/administration/work/mod.ts";
-import { setNodePair } from "../../../../internal/reports/forecast/mod.ts";
+import { changeSummary, undoableChanges } from "../../../../internal/foundations/changes/mod.ts";
+import { WATCHDOG_PROMISE } from "../../../../internal/foundations/cib/mod.ts";
+import { setNodePair, setPair } from "../../../../internal/reports/forecast/mod.ts";
 import { judge } from "../../../../internal/reports/status/mod.ts";
 import { meta, paperCluster, service, TIME, withRemote } from "../../../harness/paper-cluster.ts";
 import { RUN } from "../../../harness/planned-jobs.ts";
@@ -60,4 +63,19 @@ test("a clone lacks no copy on the nodes that it is kept off", () => {
   });
   expect(facts.services[0]!.copies).toEqual({ running: 1, configured: 1 });
   expect(judge(facts).findings.map(({ kind }) => kind)).not.toContain("instances-stopped");
+});
+
+test("the promise of a watchdog is no change that undo could take back", () => {
+  const before = paperCluster(withRemote());
+  const after = before.clone().set("epoch", String(Number(before.get("epoch")) + 1));
+  setNodePair(after, "far", "instance_attributes", WATCHDOG_PROMISE, "20000");
+  const versions = [before, after, before].map((cib) => ({ cib, atMs: 0 }));
+  expect([undoableChanges(versions), changeSummary(before, after)]).toEqual([[], []]);
+});
+
+test("pcs warns of a new remote node that no device knows", () => {
+  const cib = paperCluster(withRemote());
+  expect(unfenceableRemote(cib, "far2", TIME)).toEqual([]);
+  setPair(cib.byId("f", "primitive")!, "instance_attributes", "pcmk_host_list", "node1");
+  expect(unfenceableRemote(cib, "far2", TIME)).toHaveLength(1);
 });
