@@ -93,3 +93,10 @@ test("step 6: and that of a host which is lost", () => {
   fence(site, "node2");
   msUntilMoved(site, "far1");
 });
+
+test("a connection that moves is no outage", () => {
+  const { cluster, incidents } = leasedSite();
+  cluster.machine("node1").powerOff();
+  cluster.run(60_000);
+  expect(incidents()[1]).toMatchObject([{ cause: expect.stringMatching(/^node1/), absences: [] }]);
+});

@@ -3,10 +3,12 @@ import { expect } from "bun:test";
 import { checkedWatchdogs } from "../../../../internal/engine/fencer/mod.ts";
 import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
 import { switchRestartResets } from "../../../../internal/reports/forecast/mod.ts";
+import { incidentsOf } from "../../../../internal/reports/timeline/mod.ts";
 import { SimulatedCluster } from "../../world/cluster.ts";
 import { Network } from "../../world/enumeration/network.ts";
 import { Remote } from "../../world/enumeration/remote.ts";
 import { place } from "../../world/remote/configuration.ts";
+import { Files } from "../../world/reports/files.ts";
 import { INIT_WATCHDOG_MS, initProperties } from "../../world/watchdogs/init.ts";
 import { cibOf, connectionTo, service, settle } from "../clusters.ts";
 
@@ -39,6 +41,11 @@ export function leasedSite({ nodes = 3, resources = "", constraints = "" }: Wish
   const remote = new Remote(cluster, network, 15_000);
   const resets: string[] = [];
   cluster.onReset.push(({ name }) => resets.push(name));
+  const files = cluster.machines.map((machine) => {
+    const own = new Files(machine);
+    machine.onEffect = (effect) => own.take(effect);
+    return own;
+  });
   cluster.noteDeeds();
   cluster.powerOn();
   settle(cluster);
@@ -53,6 +60,8 @@ export function leasedSite({ nodes = 3, resources = "", constraints = "" }: Wish
     /** Of members. */
     resets,
     cibNow,
+    /** As each member tells them. */
+    incidents: () => files.map((each) => incidentsOf(each.facts(), 0)),
     home,
     /** The machines that `muster check` names for a restart of the switch. */
     named: () =>
