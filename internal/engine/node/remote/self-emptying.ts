@@ -1,5 +1,5 @@
 /** Whether a remote node may stop its services by itself when it has lost the cluster. Its host and the forecast both use this. */
-import { isTrue, perObject, withoutInstance } from "../../../foundations/base/mod.ts";
+import { isTrue, withoutInstance } from "../../../foundations/base/mod.ts";
 import {
   connectsToRemote,
   historiesOf,
@@ -32,7 +32,8 @@ export function emptyingObstacle(view: TimedCib, node: string): EmptyingObstacle
   if (isHandsOff(view, node)) return { kind: "not-stopped", resources: running };
   const unmanaged = unmanagedOn(view, node);
   if (unmanaged.length > 0) return { kind: "not-stopped", resources: unmanaged };
-  const primitives = primitivesOf(view.cib);
+  const primitives =
+    view.cib.first("configuration")?.first("resources")?.descendants("primitive") ?? [];
   const migrants = primitives.filter(
     (each) => !connectsToRemote(each) && isTrue(metaOf(each, "allow-migrate")),
   );
@@ -73,12 +74,6 @@ export function unmanagedOn(view: TimedCib, node: string): string[] {
       view.cib.first("configuration")?.byId(id, "primitive") != null && !isManaged(view, node, id),
   );
 }
-
-/** Every remote node asks twice a second. */
-const primitivesOf = perObject(
-  (cib: Element): Element[] =>
-    cib.first("configuration")?.first("resources")?.descendants("primitive") ?? [],
-);
 
 function metaOf(primitive: Element, name: string): string | null {
   const defaults = primitive.ancestor("configuration")?.first("rsc_defaults") ?? [];

@@ -11,6 +11,8 @@ import { emptyingObstacle } from "../remote/self-emptying.ts";
 
 /** A lease is fed on for a moment after it was asked for. */
 export const LEASE_MARGIN_MS = 1_000;
+/** A shorter grant could end before the next one arrives. */
+const SHORTEST_GRANT_MS = 2_000;
 /** A node's attributes are erased when it connects, so they are looked at again after this time. */
 const ANNOUNCE_MS = 3_000;
 
@@ -72,8 +74,9 @@ export class RemoteLeases {
     const { lease, now } = this.#parts;
     const granted = this.#nodes.get(node);
     if (granted === undefined) return { forMs: 0 };
-    const isLong = this.isInEffect && granted.isLeased && waitMs !== null;
-    const mostMs = isLong ? waitMs - watchdog.timeoutMs - LEASE_MARGIN_MS : 0;
+    const spareMs = (waitMs ?? 0) - watchdog.timeoutMs - LEASE_MARGIN_MS;
+    const isLong = this.isInEffect && granted.isLeased && spareMs >= SHORTEST_GRANT_MS;
+    const mostMs = isLong ? spareMs : 0;
     // Step 4.
     const leftMs = lease.confirmedMs + lease.lengthMs - now.monotonicMs;
     const forMs = Math.max(0, Math.floor(Math.min(leftMs, mostMs)));

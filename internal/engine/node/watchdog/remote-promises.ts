@@ -1,11 +1,18 @@
 /** Steps 1 to 3 of "The remote node" in internal/safety.md: the promise of its watchdog in the configuration. */
-import { promisedWatchdogs, promisePairs, WATCHDOG_PROMISE } from "../../../foundations/cib/mod.ts";
+import { perObject } from "../../../foundations/base/mod.ts";
+import { promisedWatchdogs, WATCHDOG_PROMISE } from "../../../foundations/cib/mod.ts";
 import { Element, xpathLiteral } from "../../../foundations/xml/mod.ts";
 import type { CibChange } from "../../controller/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { RemoteLink } from "../remote/link.ts";
 import { isHandsOff, runningOn, unmanagedOn } from "../remote/self-emptying.ts";
 import { awaitsProbes } from "../remote/state.ts";
+
+/** Every remote node asks twice a second, and each change makes a new root. */
+const factsOf = perObject((cib: Element) => ({
+  promises: promisedWatchdogs(cib),
+  mayBeLeft: new Map<string, boolean>(),
+}));
 
 export class RemotePromises {
   readonly #parts: Parts;
@@ -34,7 +41,7 @@ export class RemotePromises {
   /** The wait that some member may trust for that node; undefined if none. Zero while it is being withdrawn. */
   of(node: string): number | undefined {
     const isOpen = this.#writing.has(node) || this.#unconfirmed.has(node);
-    return promisedWatchdogs(this.#parts.cib).get(node) ?? (isOpen ? 0 : undefined);
+    return factsOf(this.#parts.cib).promises.get(node) ?? (isOpen ? 0 : undefined);
   }
 
   /**
@@ -65,8 +72,11 @@ export class RemotePromises {
   /** Whether a stop of its connection or its daemon would leave a service running. */
   #mayBeLeftRunning(link: RemoteLink): boolean {
     const [parts, { name }] = [this.#parts, link];
-    if (!isHandsOff(parts, name)) return unmanagedOn(parts, name).length > 0;
-    return runningOn(parts.cib, name).length > 0 || awaitsProbes(parts.cib, link);
+    return factsOf(parts.cib).mayBeLeft.getOrInsertComputed(name, () =>
+      isHandsOff(parts, name)
+        ? runningOn(parts.cib, name).length > 0 || awaitsProbes(parts.cib, link)
+        : unmanagedOn(parts, name).length > 0,
+    );
   }
 
   /** It is never held back for a later moment, when it might be untrue. */
@@ -120,11 +130,11 @@ export class RemotePromises {
     const { cib, group } = this.#parts;
     if (!group.synced) return;
     for (const node of this.#unconfirmed) this.withdraw(node);
-    if (cib === this.#reviewed || promisePairs(cib).length === 0) return;
+    if (cib === this.#reviewed || factsOf(cib).promises.size === 0) return;
     this.#reviewed = cib;
     const resources = cib.first("configuration")?.first("resources");
     const connections = new Set(resources?.elements("primitive").map(({ id }) => id));
-    for (const node of promisedWatchdogs(cib).keys())
+    for (const node of factsOf(cib).promises.keys())
       if (group.hasOlderMember || !connections.has(node)) this.withdraw(node);
   }
 }

@@ -92,3 +92,10 @@ test("step 3: without a withdrawal on the disk, the watchdog stays armed", () =>
   cluster.run(30_000);
   expect(remote.resets).toBe(1);
 });
+
+test("a stop of the whole cluster resets nothing", () => {
+  const { cluster, home, remote, resets } = site();
+  for (const { engine } of cluster.machines) engine!.step({ type: "stop" });
+  cluster.run(90_000);
+  expect([resets, remote.resets, home()]).toEqual([[], 0, ""]);
+});
