@@ -89,6 +89,8 @@ export interface RemoteLink {
   wasPromised?: boolean;
   /** What its watchdog was last checked against. */
   watchdogWaitMs: number | null;
+  /** The wait for which its watchdog is quick enough, by its last request for a lease. */
+  watchdogFitsMs: number | null;
   /** The last such check that it has passed. */
   watchdogPassedMs: number | null;
 }
@@ -133,6 +135,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     quietMs: 0,
     mostQuietMs: Infinity,
     watchdogWaitMs: null,
+    watchdogFitsMs: null,
     watchdogPassedMs: null,
   };
 }

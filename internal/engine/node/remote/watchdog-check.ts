@@ -62,13 +62,15 @@ export function grantLease(
   const fits = waitMs !== null && Math.max(timeoutMs + LEASE_MARGIN_MS, resetMs) <= waitMs;
   const required = fits && !isGuest(options.cib(), link.name);
   const passedMs = required && request.required ? waitMs : null;
+  // The promise comes first, so that a watchdog which counts also does after a power cut.
+  link.watchdogFitsMs = required ? waitMs : null;
+  const promised = options.promises.review(link, request.promised === true);
   if (passedMs !== link.watchdogPassedMs) {
     link.watchdogPassedMs = passedMs;
     options.change([watchdogChecked(link.name, passedMs ?? 0)]);
   }
   link.mostQuietMs = passedMs === null ? Infinity : timeoutMs;
   const terms = options.leases.grant(link.name, request, required ? waitMs : null);
-  const promised = options.promises.review(link, request.promised === true);
   output.tell(link, {
     kind: "lease",
     askedMs: request.askedMs,

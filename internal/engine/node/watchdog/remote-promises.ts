@@ -49,7 +49,7 @@ export class RemotePromises {
    * it does, and so releases its watchdog for no host that has not confirmed the withdrawal.
    */
   review(link: RemoteLink, isBound: boolean): boolean {
-    const { name, watchdogPassedMs: waitMs } = link;
+    const { name, watchdogFitsMs: waitMs } = link;
     const promisedMs = this.of(name);
     const { configured } = this.#parts.names;
     // An older host would release the watchdog without a thought of the promise.

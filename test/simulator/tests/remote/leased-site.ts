@@ -2,6 +2,7 @@
 import { expect } from "bun:test";
 import { checkedWatchdogs } from "../../../../internal/engine/fencer/mod.ts";
 import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
+import { promisedWatchdogs } from "../../../../internal/foundations/cib/mod.ts";
 import { switchRestartResets } from "../../../../internal/reports/forecast/mod.ts";
 import { incidentsOf } from "../../../../internal/reports/timeline/mod.ts";
 import { SimulatedCluster } from "../../world/cluster.ts";
@@ -48,9 +49,13 @@ export function leasedSite({ nodes = 3, resources = "", constraints = "" }: Wish
   });
   cluster.noteDeeds();
   cluster.powerOn();
+  const cibNow = () => cluster.machines.findLast(({ node }) => node !== null)!.node!.cib;
+  cluster.run(50);
+  cluster.runUntil(() => checkedWatchdogs(cibNow()).has("far1"), 30_000);
+  // A watchdog that counts has to outlast a power cut from that moment on.
+  expect(promisedWatchdogs(cibNow()).has("far1")).toBe(true);
   settle(cluster);
   cluster.run(15_000);
-  const cibNow = () => cluster.machines.findLast(({ node }) => node !== null)!.node!.cib;
   const home = () => cluster.world.where("app").join();
   expect([home(), checkedWatchdogs(cibNow()).has("far1")]).toEqual(["far1", true]);
   return {
