@@ -10,6 +10,7 @@ import type { AttributeRequest } from "../../attributes/mod.ts";
 import { findNodeState, isUnderWay, showsRunning } from "../../controller/mod.ts";
 import { type OperationRequest, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import { parseReport } from "../../health/mod.ts";
+import { LEASE_ATTRIBUTE } from "../../sbd/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { RemoteLink } from "../remote/link.ts";
 import type { CheckNews, ToRemote } from "../remote/messages.ts";
@@ -122,15 +123,18 @@ export class RemoteHealth {
     connected.health?.configure();
   }
 
-  /** A host before 0.8.0 orders no checks, and leaves the reports of the former host as they are. */
+  /** A host before 0.8.0 orders no checks, and leaves the reports and the lease of the former host as they are. */
   reviewOlderHosts(): void {
     const { cib, group, options } = this.#parts;
     const offers = [...group.offers().values()];
     const older = offers.flatMap(({ name, wallMs }) => (wallMs === undefined ? name : []));
     const [speaker] = offers.flatMap(({ name }) => (older.includes(name) ? [] : name)).sort();
     if (older.length === 0 || speaker !== options.nodeName || !group.synced) return;
-    for (const { id } of statesOf(cib))
-      if (older.includes(routerOf(cib, id) ?? "") && this.#isBare(id)) this.#markUnchecked(id);
+    for (const { id } of statesOf(cib)) {
+      if (!older.includes(routerOf(cib, id) ?? "") || !this.#isBare(id)) continue;
+      this.#markUnchecked(id);
+      this.#set(id, LEASE_ATTRIBUTE, null);
+    }
   }
 
   #markUnchecked(node: string): void {
