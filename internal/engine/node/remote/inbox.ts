@@ -10,7 +10,7 @@ import { RECEIPT } from "./flow.ts";
 import type { RemoteLifecycle } from "./lifecycle.ts";
 import type { RemoteLink } from "./link.ts";
 import { DriverSession } from "./lrmd/driver-session.ts";
-import { type FromRemote, readFromRemote } from "./messages.ts";
+import { type FromRemote, readFromRemote, type ToRemote } from "./messages.ts";
 import type { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
@@ -32,7 +32,7 @@ import {
   usesHostAttributes,
 } from "./takeover.ts";
 import type { RemoteTools } from "./tools.ts";
-import { checkWatchdog, grantLease } from "./watchdog-check.ts";
+import { checkWatchdog, grantLease, keepsPromise } from "./watchdog-check.ts";
 
 /** Shorter than any pause that costs a machine its membership. */
 const PROMPT_MS = 250;
@@ -108,7 +108,8 @@ export class RemoteInbox {
       return ends.refused("the partitions of the cluster are merging");
     const sealed = protocol === "sealed";
     link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
-    this.#lifecycle.opened(link, !sealed && this.#stateOf(link)?.get("node_fenced") !== "1");
+    const notFenced = !sealed && this.#stateOf(link)?.get("node_fenced") !== "1";
+    this.#lifecycle.opened(link, notFenced, this.#options.promises.of(link.name) !== undefined);
   }
 
   receive(link: RemoteLink, payload: string): void {
@@ -133,6 +134,9 @@ export class RemoteInbox {
         return this.#queued(link, message.transitionKeys);
       case "lease":
         return grantLease(link, message, this.#options, this.#output);
+      case "check-sample":
+      case "check-monitors":
+        return this.#options.health.heard(link.name, message);
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
         link.stopping = true;
@@ -171,6 +175,12 @@ export class RemoteInbox {
 
   #welcome(link: RemoteLink, welcome: Extract<FromRemote, { kind: "welcome" }>): void {
     if (link.phase !== "connecting") return;
+    link.asksLeases = welcome.watchdogMs !== undefined;
+    this.#options.leases.connected(link.name, welcome.watchdogMs);
+    if (!keepsPromise(link, welcome.watchdogMs, this.#options)) {
+      this.#output.close(link);
+      return this.#lifecycle.closed(link, "the promise of its watchdog is being withdrawn");
+    }
     if (link.fresh) this.#options.startState?.(link.name, welcome.startState);
     const state = this.#stateOf(link);
     // The scheduler reads what stays of its history in the order of the call ids.
@@ -186,6 +196,8 @@ export class RemoteInbox {
     if (anew) this.#appeared(link, ranOn);
     else this.#resumed(link);
     this.#lifecycle.welcome(link);
+    const tell = (message: ToRemote): void => this.#output.tell(link, message);
+    this.#options.health.connected(link, anew, welcome.checks ? tell : null);
     for (const result of welcome.failing ?? []) {
       if (!isRecorded(state, result)) this.#operations.result(link, result);
     }

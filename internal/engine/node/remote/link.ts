@@ -79,8 +79,18 @@ export interface RemoteLink {
   patienceMs: number;
   /** The log has said that no ACL limits it. */
   warnedOfRights: boolean;
+  /** It runs muster's daemon with an SBD watcher. */
+  asksLeases: boolean;
+  /** For so long it has said nothing. Ticks count that, so a pause of this engine does not. */
+  quietMs: number;
+  /** After that, a node that asks for leases is lost. */
+  mostQuietMs: number;
+  /** Whether this host has last wanted the promise of its watchdog; undefined before it has decided. */
+  wasPromised?: boolean;
   /** What its watchdog was last checked against. */
   watchdogWaitMs: number | null;
+  /** The wait for which its watchdog is quick enough, by its last request for a lease. */
+  watchdogFitsMs: number | null;
   /** The last such check that it has passed. */
   watchdogPassedMs: number | null;
 }
@@ -121,9 +131,21 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,
     warnedOfRights: false,
+    asksLeases: false,
+    quietMs: 0,
+    mostQuietMs: Infinity,
     watchdogWaitMs: null,
+    watchdogFitsMs: null,
     watchdogPassedMs: null,
   };
+}
+
+/** A daemon with a watchdog speaks twice a second, and any other answers a ping at once. */
+const ANSWERING_MS = 2_000;
+
+export function isAnswering(link: RemoteLink, nowMs: number): boolean {
+  const sinceMs = link.asksLeases ? link.spokeMs : (link.silentSinceMs ?? nowMs);
+  return link.phase === "up" && nowMs - sinceMs < ANSWERING_MS;
 }
 
 /** Address from the parameters of an ocf:pacemaker:remote resource; its name where there is none. */

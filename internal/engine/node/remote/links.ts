@@ -1,6 +1,8 @@
+import { isGuest } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
+import type { LocalResources } from "../history/local-resources.ts";
 import { STARTS } from "../history/running-parameters.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
 import type { NodeEvent } from "../types.ts";
@@ -8,7 +10,7 @@ import { AbsentNodes } from "./absent.ts";
 import { ConnectionAgent, type RemoteEffect } from "./connection-agent.ts";
 import { RemoteInbox } from "./inbox.ts";
 import { RemoteLifecycle } from "./lifecycle.ts";
-import { linkAddress, newLink, type RemoteLink } from "./link.ts";
+import { isAnswering, linkAddress, newLink, type RemoteLink } from "./link.ts";
 import { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import { RemoteOutput } from "./output.ts";
@@ -126,8 +128,13 @@ export class RemoteLinks {
   /** The cluster waits for a node's watchdog, which sbd feeds for as long as it reaches the cluster. */
   selfFence(name: string): void {
     const link = this.#links.get(name);
-    if (link !== undefined && link.phase !== "lost")
-      this.#lifecycle.lost(link, "it must fence itself");
+    if (link === undefined || link.phase === "lost") return;
+    if (link.phase === "up" && link.asksLeases) {
+      this.#output.tell(link, { kind: "lease", askedMs: 0, required: true, isLast: true });
+      // The message must not be discarded with the connection.
+      this.#output.close(link);
+    }
+    this.#lifecycle.lost(link, "it must fence itself");
   }
 
   /**
@@ -204,6 +211,25 @@ export class RemoteLinks {
     }
   }
 
+  /**
+   * Ends connections as a reset of this node would: without a word, and without a failure that would get their nodes
+   * fenced. Without `all`, only those to remote nodes that do not answer, since no stop may wait for them.
+   */
+  letGo(all: boolean, forget: (resource: string) => void): void {
+    const [cib, nowMs] = [this.#options.cib(), this.#options.now().monotonicMs];
+    for (const [name, link] of this.#links) {
+      if (!all && (link.handedOver || isAnswering(link, nowMs) || isGuest(cib, name))) continue;
+      this.#output.log("notice", `Giving up the connection to remote node ${name}`);
+      this.#lostSerials.delete(name);
+      forget(name);
+      const awaited = link.resources.awaitedKeys;
+      link.resources.abandon();
+      this.#lifecycle.giveUp(link);
+      this.#links.delete(name);
+      for (const transitionKey of awaited) this.#options.declined(transitionKey);
+    }
+  }
+
   /** Back from a split: what was done on the nodes that are driven, or were let go, from here. */
   missedHistory(cib: Element): CibChange[] {
     const driven = this.driven.flatMap((name) => missedChanges(cib, this.#links.get(name)!));
@@ -219,6 +245,12 @@ export class RemoteLinks {
   }
 
   // --- What the other parts of this node ask --------------------------------------------------
+
+  /** Undefined unless that node is driven from here. */
+  resourcesOn(node: string): LocalResources | undefined {
+    const link = this.#links.get(node);
+    return link?.phase === "up" && !link.handedOver ? link.resources : undefined;
+  }
 
   isLost(node: string): boolean {
     const link = this.#links.get(node);
@@ -236,6 +268,12 @@ export class RemoteLinks {
 
   order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
     return this.#operations.order(node, order, done);
+  }
+
+  /** Maintenance may be followed at once by a stop, which needs the withdrawal. */
+  reviewPromises(): void {
+    for (const link of this.#links.values())
+      if (link.phase === "up" && link.wasPromised) this.#options.promises.review(link, false);
   }
 
   reprobe(): void {

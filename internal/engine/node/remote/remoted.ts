@@ -13,7 +13,10 @@ import {
 import { Complaints } from "../complaints.ts";
 import { RunningParameters } from "../history/running-parameters.ts";
 import { START_STATE } from "../start-state.ts";
-import type { NodeEffect } from "../types.ts";
+import { bringsUp } from "../stray-copies.ts";
+import type { NodeEffect, NodeEvent } from "../types.ts";
+import { type CheckEffect, DaemonChecks } from "./daemon-checks.ts";
+import { DaemonEmptying } from "./daemon-emptying.ts";
 import { DaemonFailures } from "./daemon-failures.ts";
 import { DaemonMonitors } from "./daemon-monitors.ts";
 import { DaemonPeers, type PeerEffect } from "./daemon-peers.ts";
@@ -49,6 +52,7 @@ export type RemotedEvent =
   | { type: "closed"; peer: number }
   | { type: "run-done"; run: string; outcome: RunOutcome }
   | UnitNews
+  | Extract<NodeEvent, { type: "health-sample" }>
   | { type: "timer"; id: string }
   | ToolEvent
   | { type: "stop" };
@@ -57,6 +61,7 @@ export type RemotedEffect =
   | PeerEffect
   | ToolEffect
   | WatcherEffect
+  | CheckEffect
   | Extract<
       NodeEffect,
       { type: "run" | "run-unit" | "kill" | "set-timer" | "clear-timer" | "log" | "exit" }
@@ -70,6 +75,12 @@ export class Remoted {
   readonly #executor: Executor;
   readonly #peers: DaemonPeers;
   readonly #tools: DaemonTools;
+  readonly #checks: DaemonChecks;
+  readonly #emptying = new DaemonEmptying({
+    busy: () => this.#executor.busy(),
+    execute: (request) => this.#execute({ type: "execute", request }),
+    log: (level, message) => this.#log(level, message),
+  });
   #results: OperationResult[] = [];
   readonly #monitors: DaemonMonitors;
   readonly #failures = new DaemonFailures();
@@ -108,6 +119,7 @@ export class Remoted {
       watchdogExpected: (timeout) => this.#lackWatchdog(timeout),
     });
     this.#tools = new DaemonTools(this.#peers, emit);
+    this.#checks = new DaemonChecks(this.#executor, emit, (news) => this.#peers.tell(news));
     this.#watchdog = options.watcher && new DaemonWatchdog(options.watcher, emit);
   }
 
@@ -115,6 +127,7 @@ export class Remoted {
     this.#out = [];
     this.#now = now;
     this.#take(event);
+    this.#checks.tellMonitors();
     return this.#out;
   }
 
@@ -130,6 +143,8 @@ export class Remoted {
         return this.#closed(event.peer);
       case "run-done":
         return this.#execute(event);
+      case "health-sample":
+        return this.#checks.sampled(event.id, event.report);
       case "unit-crashed":
         // This daemon does not know the fail counts, so it takes the careful view.
         for (const resource of this.#executor.resourcesOfUnit(event.unit))
@@ -163,10 +178,8 @@ export class Remoted {
   }
 
   #obey(peer: number, message: ToRemote): void {
-    if (message.kind === "hello") {
-      this.#greet(peer, message);
-      return;
-    }
+    if (message.kind === "hello")
+      return this.#emptying.isWorking ? this.#peers.close(peer) : this.#greet(peer, message);
     if (message.kind === "order" && this.#peers.stillOperates(peer)) return this.#follow(message);
     // Else one that was replaced has no more to say.
     if (peer !== this.#peers.driver) return;
@@ -178,6 +191,7 @@ export class Remoted {
   #follow(message: Exclude<ToRemote, { kind: "hello" }>): void {
     switch (message.kind) {
       case "order":
+        if (message.events.some((event) => this.#comesTooLate(event))) return this.#disconnect();
         for (const event of message.events) {
           if (event.type === "forget") this.#running.drop(event.resource);
           if (event.type === "execute") this.#failures.ordered(event.request);
@@ -191,16 +205,43 @@ export class Remoted {
       case "watch-line":
         return this.#tools.line(message.id, message.line);
       case "lease":
+        this.#emptying.granted(message);
         return this.#watchdog?.granted(message, this.#now.monotonicMs);
+      case "check":
+        return this.#checks.order(message);
+      case "check-verdict":
+        return this.#execute({
+          type: "health",
+          resource: message.resource,
+          failure: message.failure,
+        });
       case "bye":
         if (message.disarm === true || this.#stopping || this.#running.all.length === 0)
-          this.#watchdog?.release();
+          this.#watchdog?.release(message.isFree === true);
         this.#log("notice", "The cluster is closing its connection to this remote node");
         for (const { resource } of this.#running.all) this.#running.drop(resource);
         this.#endMonitors();
         this.#lost();
         return;
     }
+  }
+
+  /** Step 8: an empty node outlives its lease, so it may count as fenced by now. */
+  #comesTooLate(event: ExecutorEvent): boolean {
+    if (event.type !== "execute" || !bringsUp(event.request)) return false;
+    return this.#watchdog?.hasOutlivedGrant(this.#now.monotonicMs) === true;
+  }
+
+  /** The next host finds a daemon without monitors, and probes everything. */
+  #disconnect(): void {
+    const { driver } = this.#peers;
+    this.#endMonitors();
+    this.#results = [];
+    if (driver === null) return;
+    this.#peers.close(driver);
+    this.#peers.driver = null;
+    this.#tools.driverLost();
+    this.#checks.end();
   }
 
   #greet(peer: number, hello: Extract<ToRemote, { kind: "hello" }>): void {
@@ -210,8 +251,10 @@ export class Remoted {
       this.#peers.handTo(peer);
     }
     this.#out.push(recorded({ kind: "driver-connected", node: hello.from, remote: hello.remote }));
+    this.#checks.end();
     this.#leases = hello.leases === true;
-    this.#watchdog?.driverConnected();
+    if (!this.#leases) this.#emptying.granted({});
+    this.#watchdog?.driverConnected(hello.promised === true);
     this.#probesFail = hello.notFenced === true;
     if (!this.#probesFail) this.#failures.settle();
     if (hello.fresh) {
@@ -224,6 +267,7 @@ export class Remoted {
       this.#execute({ type: "execute", request });
     }
     this.#results = this.#results.filter((result) => !this.#isLeftToProbe(result));
+    const watchdogMs = this.#watchdog?.timeoutMs;
     this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
@@ -231,6 +275,8 @@ export class Remoted {
       // Without those that have yet to be sent.
       failing: this.#monitors.failing.filter((result) => !this.#results.includes(result)),
       running: this.#running.all,
+      checks: true,
+      ...(watchdogMs !== undefined && { watchdogMs }),
     });
     for (const result of this.#results) this.#peers.tell({ kind: "result", result });
     this.#results = [];
@@ -238,13 +284,25 @@ export class Remoted {
     const { drivenByPacemaker } = this.#peers;
     this.#execute({ type: "limit", operations: drivenByPacemaker ? PACEMAKER_OPERATIONS : 0 });
     this.#renewWatches();
+    this.#askForLease();
   }
 
   #renewLease(): void {
     if (this.#watchdog === undefined) return;
     this.#after(LEASE_INTERVAL_MS, () => this.#renewLease());
-    const request = this.#watchdog.due(this.#now.monotonicMs);
-    if (this.#leases) this.#peers.tell(request);
+    if (this.#emptying.canBegin && this.#watchdog.isAbandoned(this.#now.monotonicMs)) {
+      this.#disconnect();
+      this.#emptying.begin();
+    }
+    this.#askForLease();
+    const isLeft = this.#peers.driver === null && !this.#emptying.isWorking;
+    if (this.#stopping && isLeft) this.#exit("no cluster node is connected");
+  }
+
+  #askForLease(): void {
+    const request = this.#watchdog?.due(this.#now.monotonicMs, this.#emptying.isEmpty);
+    if (request !== undefined && this.#leases)
+      this.#peers.tell({ ...request, isProbed: this.#emptying.isProbed });
   }
 
   #renewWatches(): void {
@@ -278,6 +336,7 @@ export class Remoted {
   #lost(): void {
     this.#peers.driver = null;
     this.#tools.driverLost();
+    this.#checks.end();
     this.#log("warning", "No cluster node is connected");
     if (this.#stopping) this.#exit("the cluster has released this node");
   }
@@ -296,6 +355,7 @@ export class Remoted {
 
   #exit(why: string): void {
     this.#log("notice", `Ending: ${why}`);
+    if (this.#emptying.isEmpty) this.#watchdog?.release(true);
     this.#watchdog?.leave(this.#running.all.length > 0);
     this.#out.push({ type: "exit", code: ExitCode.OK, clean: true });
   }
@@ -329,6 +389,10 @@ export class Remoted {
 
   #report(result: OperationResult): void {
     this.#running.note(result);
+    const isEntitled = this.#watchdog?.isInDoubt(this.#now.monotonicMs) !== true;
+    const isLate = this.#emptying.isWorking;
+    // The next host probes what has ended since the connection was given up.
+    if (this.#emptying.noted(result, isEntitled) || isLate) return;
     if (this.#isLeftToProbe(result)) return;
     // In the history that Pacemaker has just erased, it would take the place of the probe.
     if (!this.#monitors.isNews(result) && this.#peers.drivenByPacemaker) return;

@@ -4,12 +4,16 @@ import { isGuest, usualNvpairs } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import { type CibChange, findNodeState, isLeaving, leftRunning } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
+import { LEASE_MARGIN_MS, type RemoteLeases } from "../watchdog/remote-leases.ts";
+import type { RemotePromises } from "../watchdog/remote-promises.ts";
 import type { RemoteLink } from "./link.ts";
 import type { FromRemote } from "./messages.ts";
 import type { RemoteOutput } from "./output.ts";
-import { inMaintenance, watchdogChecked } from "./state.ts";
+import { awaitsProbes, inMaintenance, watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
+  leases: Pick<RemoteLeases, "connected" | "grant">;
+  promises: Pick<RemotePromises, "of" | "review" | "withdraw">;
   cib(): Element;
   change(changes: CibChange[], reason?: "state"): void;
   /** How long the cluster would wait for that node's watchdog; null when it is not to have one. */
@@ -43,9 +47,6 @@ export function checkWatchdog(
   link.session?.checkWatchdog?.(waitMs, { passed, overdue });
 }
 
-/** A lease is fed on for a moment after it was asked for. */
-const LEASE_MARGIN_MS = 1_000;
-
 /** Answers muster's own daemon, which passes once it has heard that the cluster counts on its watchdog. */
 export function grantLease(
   link: RemoteLink,
@@ -53,16 +54,50 @@ export function grantLease(
   options: WatchdogCheckOptions,
   output: RemoteOutput,
 ): void {
+  link.asksLeases = true;
   if (link.phase !== "up" || !options.mayGrantLease(link.name)) return;
   const waitMs = options.watchdogWaitMs(link.name);
-  const fits = waitMs !== null && request.timeoutMs + LEASE_MARGIN_MS <= waitMs;
+  const { timeoutMs, proof } = request;
+  const resetMs = proof === "failed" ? Infinity : Number(proof) || 0;
+  const fits = waitMs !== null && Math.max(timeoutMs + LEASE_MARGIN_MS, resetMs) <= waitMs;
   const required = fits && !isGuest(options.cib(), link.name);
   const passedMs = required && request.required ? waitMs : null;
+  // The promise comes first, so that a watchdog which counts also does after a power cut.
+  link.watchdogFitsMs = required ? waitMs : null;
+  const promised = options.promises.review(link, request.promised === true);
   if (passedMs !== link.watchdogPassedMs) {
     link.watchdogPassedMs = passedMs;
     options.change([watchdogChecked(link.name, passedMs ?? 0)]);
   }
-  output.tell(link, { kind: "lease", askedMs: request.askedMs, required });
+  link.mostQuietMs = passedMs === null ? Infinity : timeoutMs;
+  const terms = options.leases.grant(link.name, request, required ? waitMs : null);
+  output.tell(link, {
+    kind: "lease",
+    askedMs: request.askedMs,
+    required: required || promised,
+    promised,
+    ...terms,
+  });
+}
+
+/** Step 2: a daemon that cannot keep the promise gets no order before that is withdrawn. */
+export function keepsPromise(
+  { name }: RemoteLink,
+  watchdogMs: number | undefined,
+  { promises }: WatchdogCheckOptions,
+): boolean {
+  const promisedMs = promises.of(name);
+  if (promisedMs === undefined || (watchdogMs ?? Infinity) + LEASE_MARGIN_MS <= promisedMs)
+    return true;
+  promises.withdraw(name);
+  return false;
+}
+
+/** Step 3: whether the daemon may release its watchdog although it has been told of a promise. */
+export function isFreeOfPromise(link: RemoteLink, options: WatchdogCheckOptions): boolean {
+  const cib = options.cib();
+  if (options.promises.of(link.name) === undefined) return true;
+  return !leftRunning(findNodeState(cib, link.name)) && !awaitsProbes(cib, link);
 }
 
 /** Once this connection is stopped, sbd may be stopped with the daemon, unseen, while the services run on. */
