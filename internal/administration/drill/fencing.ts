@@ -3,7 +3,7 @@
 import { onlyBlocksDisks } from "../../engine/fencer/mod.ts";
 import { resourceParameters, type WorkingSet } from "../../engine/scheduler/mod.ts";
 import { type Forecast, placementOf, stoppedSince } from "../../reports/forecast/mod.ts";
-import type { Facts } from "../../reports/status/mod.ts";
+import { type Facts, isEquipment } from "../../reports/status/mod.ts";
 import { absenceOf, type Snapshot, type Step } from "../work/mod.ts";
 
 export interface FencingPlan {
@@ -22,7 +22,7 @@ export function planFencing(now: Snapshot, node: string): FencingPlan {
   const { facts, working } = now;
   const { forecast } = absenceOf(now, node, true);
   const after = new Map(forecast.placement.map((each) => [each.resource, each]));
-  const devices = facts.resources.filter(({ agent }) => agent.startsWith("stonith:"));
+  const devices = facts.resources.filter(({ agent }) => isEquipment(agent));
   const isService = (id: string): boolean => !devices.some((device) => device.id === id);
   return {
     node,
@@ -65,7 +65,9 @@ export function fencingPlanLines({
       const name = part === "promoted" ? `${resource} (promoted)` : resource;
       return from === to ? `${name} restarts on ${to}` : `${name} moves from ${from} to ${to}`;
     }),
-    ...stranded.map((name) => `${name} STAYS DOWN until ${node} is back`),
+    ...stranded
+      .filter((name) => name !== node)
+      .map((name) => `${name} STAYS DOWN until ${node} is back`),
   ];
   return [
     `The drill fences ${node} without a shutdown. Whatever else runs on that machine ends too.`,

@@ -70,7 +70,9 @@ function fencingIn(now: Snapshot, name: string, { recoveryMs }: Wishes): Result<
   const { stranded, staysOff, unknowns } = plan;
   // A drill must not succeed while a service is down, so it waits for a node that a service needs.
   const awaitsNode = !staysOff || recoveryMs !== undefined || stranded.length > 0;
-  const except = stranded.length > 0 ? `, except for ${stranded.join(", ")}, as planned` : "";
+  // A remote node's connection has its name, and is no service.
+  const services = stranded.filter((id) => id !== name);
+  const except = services.length > 0 ? `, except for ${services.join(", ")}, as planned` : "";
   return ok({
     lines: fencingPlanLines(plan),
     steps: [stepOfFencing(plan)],
