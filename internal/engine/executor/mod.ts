@@ -20,10 +20,12 @@ export {
   changesState,
   isAddedByCluster,
   isConnection,
+  isService,
   isTrigger,
   keepsItsTime,
   unitName,
 } from "./job.ts";
 export { declaredAction, needsMetadata, parseAgentMetadata } from "./metadata.ts";
 export { lsbResult, ocfResult } from "./outcome.ts";
+export type { HealthFailure } from "./types.ts";
 export * from "./types.ts";

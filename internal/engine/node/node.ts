@@ -228,6 +228,8 @@ export class Node {
         return effects.toAttributes(event);
       case "r":
         return remotes.timer(event.id);
+      case "remote-health":
+        return this.#parts.remoteHealth.review(event.id);
       case "stray":
         return this.#parts.executor.strays.timer(event.id);
       case "wait":
@@ -247,6 +249,7 @@ export class Node {
         this.#parts.emptying.tick();
         this.#parts.lease.tick();
         this.#parts.leftRunningMarks.review();
+        this.#parts.remotePromises.tick();
         watchdog?.due();
         return leaving.leaveIfSpared();
       case "quorum-seen":

@@ -6,6 +6,7 @@ import { ControllerAdapter } from "./adapters/controller.ts";
 import { ExecutorAdapter } from "./adapters/executor.ts";
 import { FencerAdapter } from "./adapters/fencer.ts";
 import { HealthAdapter } from "./adapters/health.ts";
+import { RemoteHealth } from "./adapters/remote-health.ts";
 import { remoteLinks } from "./adapters/remotes.ts";
 import { Takeovers } from "./adapters/takeovers.ts";
 import { Alerts } from "./alerts/alerts.ts";
@@ -38,6 +39,8 @@ import { Emptying } from "./watchdog/emptying.ts";
 import { Watchdog, type WatchedCluster } from "./watchdog/feeder.ts";
 import { LastVotes } from "./watchdog/last-votes.ts";
 import { Lease } from "./watchdog/lease.ts";
+import { RemoteLeases } from "./watchdog/remote-leases.ts";
+import { RemotePromises } from "./watchdog/remote-promises.ts";
 import { ResetWaits } from "./watchdog/wait.ts";
 
 /** What a node is put together from: its parts find each other, and the queue of effects, here. */
@@ -66,6 +69,7 @@ export class Parts {
   readonly fencer: FencerAdapter;
   readonly attributes: AttributesAdapter;
   readonly health = new HealthAdapter(this);
+  readonly remoteHealth = new RemoteHealth(this);
   readonly takeovers = new Takeovers(this);
   readonly remotes: RemoteLinks;
   readonly alerts: Alerts;
@@ -75,6 +79,8 @@ export class Parts {
   readonly lease = new Lease(this);
   readonly emptying = new Emptying(this);
   readonly leftRunningMarks = new LeftRunningMarks(this);
+  readonly remoteLeases = new RemoteLeases(this);
+  readonly remotePromises = new RemotePromises(this);
   readonly resetWaits = new ResetWaits(this);
   readonly dcClock = new DcClock(this);
   readonly lastVotes = new LastVotes(this);

@@ -6,6 +6,8 @@ import {
   schedulerInput,
   stopsWithoutQuorum,
 } from "../../engine/controller/mod.ts";
+import { checkedWatchdogs } from "../../engine/fencer/mod.ts";
+import { emptyingObstacle, GRACE_SHARE } from "../../engine/node/mod.ts";
 import { LEASE_ATTRIBUTE } from "../../engine/sbd/mod.ts";
 import {
   lookOf,
@@ -14,7 +16,7 @@ import {
   schedule,
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
-import { statesOf } from "../../foundations/cib/mod.ts";
+import { historiesOf, isGuest, statesOf } from "../../foundations/cib/mod.ts";
 import { type Message, nameList, say } from "../../foundations/messages/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 import { timesTaken } from "./results.ts";
@@ -22,7 +24,7 @@ import { type OrderedAction, walkGraph } from "./walk.ts";
 
 /** What keeps a node from proving that it is empty. */
 interface ResetCause {
-  kind: "policy" | "not-stopped" | "dlm" | "migration" | "slow-stops";
+  kind: "policy" | "not-stopped" | "dlm" | "migration" | "slow-stops" | "remote" | "no-lease";
   resources: string[];
 }
 
@@ -56,6 +58,22 @@ export function resetCause(
   return arriving.length === 0 ? null : { kind: "migration", resources: arriving };
 }
 
+/** The same for a remote node with a watchdog, which stops its services one after the other. */
+function remoteCause(working: WorkingSet, node: Node, watchdogMs = Infinity): ResetCause | null {
+  if (!hasLease(node)) return { kind: "no-lease", resources: [] };
+  const { cib, nowSeconds } = working;
+  const obstacle = emptyingObstacle({ cib, nowMs: 1000 * nowSeconds }, node.name);
+  if (obstacle !== null) return obstacle;
+  const times = timesTaken(cib);
+  const stops = node.active.map(
+    ({ configId }) => [configId, times.get(`${configId} stop`) ?? 0] as const,
+  );
+  const tookMs = stops.reduce((sum, [, ms]) => sum + ms, 0);
+  if (tookMs <= (1 - GRACE_SHARE) * watchdogMs - NOT_FOR_STOPS_MS) return null;
+  const slow = stops.filter(([, ms]) => ms >= NOT_FOR_STOPS_MS / 2);
+  return { kind: "slow-stops", resources: (slow.length > 0 ? slow : stops).map(([id]) => id) };
+}
+
 /** What would not be stopped; how long the longest chain of stops would take, and the resources in it. */
 function emptyingOf(
   { cib, options }: WorkingSet,
@@ -69,7 +87,7 @@ function emptyingOf(
     .filter(({ action }) => action.operation === "stop" && action.node === name)
     .flatMap(({ action }) => [action.resource?.id, action.resource?.longId]);
   const staying = (working.nodesByName.get(name)?.active ?? []).filter(
-    (each) => !each.fenceDevice && !stopped.includes(each.id),
+    (each) => !each.fenceDevice && !each.isConnection && !stopped.includes(each.id),
   );
   return {
     staying: [...new Set(staying.map(({ configId }) => configId))],
@@ -101,26 +119,35 @@ function alone(cib: Element, nodeId: string): Element {
   for (const state of statesOf(copy))
     if (state.id !== nodeId && !isZero(state.get("crmd")))
       state.set("in_ccm", "0").set("crmd", "0").set("join", "down");
+  // The node gives up its connections to the remote nodes, which are out of reach too.
+  for (const history of statesOf(copy).flatMap((state) => historiesOf(state)))
+    if (history.get("type") === "remote" && !isGuest(cib, history.id)) history.remove();
   return copy;
 }
 
-/** The nodes with a lease that would be reset if each were alone, by cause. */
+/** The nodes with a lease, and the remote nodes with a watchdog, that would be reset if each were alone, by cause. */
 export function switchRestartResets(
   working: WorkingSet,
   watchdogMs?: number,
 ): { kind: ResetCause["kind"]; nodes: string[]; resources: string[]; text: Message }[] {
-  const members = working.nodes.filter((node) => node.online && hasLease(node));
-  // A single node keeps its quorum.
-  const causes = (working.nodes.length < 2 ? [] : members).flatMap((node) => {
-    const cause = resetCause(working, node, watchdogMs);
+  const checked = checkedWatchdogs(working.cib);
+  const causeOf = (node: Node): ResetCause | null => {
+    if (node.isRemote)
+      return checked.has(node.name) ? remoteCause(working, node, watchdogMs) : null;
+    // A single node keeps its quorum.
+    const hasPeers = working.nodes.some((other) => other !== node && !other.isRemote);
+    return hasPeers && hasLease(node) ? resetCause(working, node, watchdogMs) : null;
+  };
+  const causes = working.nodes.flatMap((node) => {
+    const cause = node.online ? causeOf(node) : null;
     return cause === null ? [] : { ...cause, node: node.name };
   });
   return [...Map.groupBy(causes, ({ kind }) => kind)].map(([kind, all]) => {
     const nodes = all.map(({ node }) => node);
     const resources = [...new Set(all.flatMap((each) => each.resources))];
     const why =
-      kind === "policy"
-        ? say("forecast.reset-for.policy")
+      kind === "policy" || kind === "no-lease"
+        ? say(`forecast.reset-for.${kind}`)
         : say(`forecast.reset-for.${kind}`, { resources: nameList(resources) });
     const text = say("forecast.switch-restart-resets", { nodes: nameList(nodes), why });
     return { kind, nodes, resources, text };

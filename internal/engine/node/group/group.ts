@@ -23,6 +23,7 @@ import {
   decodeMessage,
   encodeMessage,
   type GroupMessage,
+  isByTool,
   type Offer,
 } from "./messages.ts";
 import { type ChangeDone, Outbox } from "./outbox.ts";
@@ -113,6 +114,11 @@ export class Group {
     const byNode = new Map<number, Offer>();
     for (const [key, offer] of this.replica.offers) byNode.set(nodeIdOf(key), offer);
     return byNode;
+  }
+
+  /** Some member runs a release before 0.8.0. */
+  get hasOlderMember(): boolean {
+    return this.replica.offers.values().some(({ wallMs }) => wallMs === undefined);
   }
 
   /** When the members last agreed, others had been running with quorum, and this one had not. */
@@ -376,10 +382,8 @@ export class Group {
       (this.#beforeTemporary !== null && endsTemporaryChange(this.#beforeTemporary, after));
     this.#beforeTemporary = isTemporary(after) ? (this.#beforeTemporary ?? before) : null;
     // Members of an older version record it as a change, and all have to keep the same records.
-    const areAllNew = this.offers()
-      .values()
-      .every(({ wallMs }) => wallMs !== undefined);
-    if (!isByTool(message) || (isPassing && areAllNew)) return this.lineage.changedByCluster(from);
+    if (!isByTool(message) || (isPassing && !this.hasOlderMember))
+      return this.lineage.changedByCluster(from);
     const members = this.#members.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
     this.lineage.changedByTool(
       from,
@@ -388,9 +392,4 @@ export class Group {
       this.#parts.membership.quorum?.isAlone,
     );
   }
-}
-
-/** Only the requests of a tool name a user. */
-function isByTool({ requests }: ChangeMessage): boolean {
-  return requests.some(({ user }) => user !== undefined);
 }

@@ -15,7 +15,7 @@ import {
   ticketEvents,
 } from "./condition-events.ts";
 import type { OuterMessage } from "./group.ts";
-import { type ChangeMessage, isWholesale, type LocalOrder } from "./messages.ts";
+import { type ChangeMessage, isByTool, isWholesale, type LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
 import {
   configurationEvents,
@@ -51,6 +51,8 @@ export class Inbox {
     const isStop = operation?.task === "stop" && operation.phase === "ended";
     if (isStop && operation.node !== this.#parts.options.nodeName)
       this.#parts.health.announce(operation.resource);
+    if (isStop) this.#parts.remoteHealth.announce(operation.resource, operation.node);
+    if (result !== undefined) this.#parts.remoteHealth.reviewOlderHosts();
     if (reason === "fenced" || reason === "join") this.#parts.takeovers.announce();
     if (applied.changed) this.#recordChange(reason, applied);
     if (applied.changed) watchers.changed();
@@ -60,6 +62,8 @@ export class Inbox {
     if (reason !== "history" && reason !== "client") this.#tellOfRemotes(applied);
     if (applied.configChanged) this.configurationChanged();
     else if (reason !== "history") this.#parts.fencer.statusChanged(applied.before, applied.after);
+    if (applied.configChanged && isByTool({ requests }))
+      this.#parts.remotePromises.changedByTool(applied.before);
     if (applied.changed && reason === "client") {
       this.#parts.membership.changedByTool(applied.before, requests.some(isWholesale));
     }
@@ -129,6 +133,7 @@ export class Inbox {
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();
     this.#parts.lease.configure();
+    this.#parts.remotes.reviewPromises();
     watchJobs(this.#parts);
   }
 
@@ -169,11 +174,14 @@ export class Inbox {
         return this.#parts.lastVotes.announced(from);
       case "resetting":
         return this.#parts.resetWaits.obeyed(from);
+      case "remote-released":
+        return this.#parts.resetWaits.released(from, message);
       case "wait-idle":
         effects.toController({ type: "wait-idle", token: message.token });
         return;
       case "idle":
         leaving.idle(message.tokens);
+        this.#parts.remoteLeases.idle(message.tokens);
         for (const token of message.tokens) waiting.arrived(token, { ok: true, value: {} });
         return;
       case "ask-status":
