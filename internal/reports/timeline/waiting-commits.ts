@@ -7,6 +7,8 @@ import { is, type LineOf } from "./line.ts";
 const NOTICE_MS = 70_000;
 /** A new primary that has no standby says so within this time. */
 const FIRST_REPORT_MS = 15_000;
+/** If only the replication fails, the agent gives up 4 s after its next monitor, which is on average 2.5 s away. */
+const SILENT_STANDBY_MS = 6_500;
 
 export function waitingCommits(facts: Facts): Gap[] {
   const changes = facts.lines.filter((line) => is(line, "commits-changed"));
@@ -48,11 +50,22 @@ function gapAt(
   const gap = { resource, promoted: true, node, upMs, after: node };
   const hadNoStandby = upMs === promotion?.atMs && line.atMs - upMs < FIRST_REPORT_MS;
   const fromMs = loss ? Math.max(loss.silentMs, upMs) : hadNoStandby ? upMs : line.atMs;
-  if (state === "alone")
-    return loss ? { ...gap, fromMs, toMs: line.atMs, ending: { how: "loss", loss } } : null;
   const operation = own.findLast(
     (each) => each.node !== node && each.task === "stop" && each.atMs >= upMs && isFresh(each),
   );
+  if (state === "alone") {
+    if (loss) return { ...gap, fromMs, toMs: line.atMs, ending: { how: "loss", loss } };
+    const hadStandby =
+      upMs === last?.atMs ? last.event.state === "served" : promotion && !hadNoStandby;
+    if (operation || !hadStandby) return null;
+    const ending: Ending = { how: "commits", line };
+    return {
+      ...gap,
+      fromMs: Math.max(upMs, line.atMs - SILENT_STANDBY_MS),
+      toMs: line.atMs,
+      ending,
+    };
+  }
   const ending: Ending = loss
     ? { how: "loss", loss }
     : operation

@@ -71,7 +71,8 @@ test.each<[string, Story, string[]]>([
     [...lost(400), commits(160, "waiting"), commits(401, "alone")],
     ["100-401"],
   ],
-  ["was alone already", [commits(50, "alone"), ...lost(138)], []],
+  ["was alone already", [commits(5, "alone"), ...lost(138)], []],
+  ["goes on alone when only the replication has failed", [commits(50, "alone")], ["43.5-50"]],
   [
     "goes on alone after its standby's stop",
     [ended(100, "stop", "node2"), commits(101, "alone")],
