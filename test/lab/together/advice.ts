@@ -8,6 +8,8 @@ import { type World, within } from "./world.ts";
 const MOST_COMMANDS = 3;
 /** Longer than a fencing by watchdog and a start. */
 const EFFECT_S = 45;
+/** The other services that the same command helps follow the first within this time. */
+const FOLLOWING_S = 10;
 
 /** Commands by which the administrator vouches that the nodes in the first group are off. */
 const VOUCHING = [/^pcs stonith confirm (\w+)/, /^muster node lost ([\w ]+)/];
@@ -58,10 +60,12 @@ export async function followAdvice(
     advice.declined = untrue.map(commandOf);
     const next = offered.find((each) => !untrue.includes(each));
     if (next === undefined) break;
+    const lacking = down().length;
     advice.typed.push(commandOf(next));
     const { code } = await world.type(node, agreed(commandOf(next)));
     advice.givesUpData ||= GIVING_UP.includes(next.kind) || lastResortOf(next) !== undefined;
-    advice.hasHelped = await within(code === 0 ? EFFECT_S : 0, () => down().length === 0);
+    await within(code === 0 ? EFFECT_S : 0, () => down().length < lacking);
+    advice.hasHelped = await within(code === 0 ? FOLLOWING_S : 0, () => down().length === 0);
   }
   advice.hasHelped ||= down().length === 0;
   return advice;

@@ -144,7 +144,9 @@ export class Play {
     // An event that expects advice has waited for the cluster already.
     const most = world.isAlone ? happenings[0]?.event.mostAdvised : undefined;
     await within(Math.max(LASTS_S, most ? 0 : lastS + patienceS - nowS()), isSettled);
-    return down().length === 0 ? [] : [await followAdvice(world, down, most)];
+    return down().length === 0
+      ? []
+      : [await followAdvice(world, down, most && most * down().length)];
   }
 
   /** The machines are repaired first, since a command needs a cluster. */

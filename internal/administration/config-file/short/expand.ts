@@ -8,6 +8,7 @@ import { loadFile, type Message } from "../format/load.ts";
 import { type Merged, mergeFiles, type NamedFile } from "../format/merge.ts";
 import { resourcesIn } from "../mapping/resources.ts";
 import { exampleFor, siteOf, wordsOf } from "../service/catalog.ts";
+import { listOf } from "../service/wishes.ts";
 import { KINDS, type Kind } from "../service/words.ts";
 import {
   keepDatabaseSettings,
@@ -86,6 +87,13 @@ export function presentIn(cib: Element, named: string[]): Present {
   return { cib, all, services: servicesOf(cib), named };
 }
 
+/** Remote nodes and guests, which a service may name too. */
+function remoteNodesOf(all: Mapping): string[] {
+  return partsIn(all["resources"]).flatMap(({ id, type, meta }) =>
+    type === "ocf:pacemaker:remote" ? id : (meta["remote-node"] ?? []),
+  );
+}
+
 function wordOf(part: Part | undefined): string | undefined {
   const words = { [ADDRESS]: "address", [MOUNT]: "directory", [DRBD]: "drbd" };
   return part?.type.startsWith("systemd:") ? "unit" : words[part?.type ?? ""];
@@ -107,6 +115,14 @@ export function expand(
   if (!first.ok) return first;
   const service = recognize(name, partsIn(first.value.data["resources"]), present);
   const parts = service ? partsOf(all, service) : [];
+  // A node that has been removed may stay in the file.
+  const known = [...siteOf(cib).nodes, ...remoteNodesOf(all), ...nodesOf(all, parts)];
+  const stranger = listOf(words.get("nodes")).find((node) => !known.includes(node));
+  if (stranger !== undefined && known.length > 0)
+    return err([
+      `'${stranger}' is no node of this cluster; use ${[...new Set(known)].join(", ")}`,
+      "nodes",
+    ]);
   // A service that exists keeps its nodes, also after the cluster has grown.
   const nodes = words.has("nodes") ? [] : nodesOf(all, parts);
   const built = build(

@@ -34,7 +34,7 @@ export interface Event {
   predictedAs?: (target: Target) => [kind: SingleFailure["kind"], subject: string][];
   /** The longest outage of any service, where the check predicts none. */
   outageS: number;
-  /** How many commands of the status's advice the services may need, if fewer than usual. */
+  /** How many commands of the status's advice each service may need, if fewer than usual. */
   mostAdvised?: number;
   /** By service: the seconds of its outage that a numbered known limit keeps out of muster's record. */
   uncountedS?: Record<string, number>;

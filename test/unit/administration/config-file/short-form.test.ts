@@ -223,6 +223,7 @@ describe("the guide's file", () => {
     ["    address: 192.0.2.10", "    adress: 192.0.2.10", /f:5: .*did you mean 'address'/],
     ["    data: none\n", "", /f:2: .*needs 'data:'/],
     ["    data: none", "    data: local", /f:4: .*not 'local'/],
+    ["    data: none", "    data: none\n    nodes: [node1, nod2]", /f:5: .*'nod2' is no node/],
     ["192.0.2.10", "192.0.2.300", /f:5: .*is not an address/],
     ["http://localhost/", "localhost", /f:6: .*the check is not understood/],
     ["kind: postgresql", "kind: postgres", /f:14: .*use service, haproxy, nfs, postgresql/],
