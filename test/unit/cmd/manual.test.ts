@@ -28,6 +28,8 @@ test("links and paths of sources lead somewhere", () => {
   const pages = [
     "README.md",
     "internal/README.md",
+    "internal/engine.md",
+    "internal/extending.md",
     "internal/safety.md",
     ...files.map((name) => `packaging/docs/${name}`),
   ];

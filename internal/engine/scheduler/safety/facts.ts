@@ -1,5 +1,5 @@
 /**
- * Reads the marks that muster's nodes leave in the status section (internal/README.md lists them) into
+ * Reads the marks that muster's nodes leave in the status section (internal/engine.md lists them) into
  * facts: how far a node can be reached, and what may still be running or promoted there. The rest of the
  * scheduler asks these facts. Under Pacemaker's rules the marks are ignored, and there are no doubts.
  */
