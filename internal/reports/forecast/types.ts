@@ -36,7 +36,7 @@ export interface ForecastOutage {
   /** The resource is renamed, and comes back under this name. */
   returnsAs?: string;
   /** A primary runs, but takes no writes, because no standby acknowledges them. */
-  commitsWait?: true;
+  commitsWait?: true | undefined;
 }
 
 /** Where a primitive runs, with all its instances. */

@@ -91,7 +91,7 @@ export const Forecast = z
         duration: z.object({ expectedMs: z.number(), longestMs: z.number() }).nullable(),
         commitsWait: z
           .literal(true)
-          .exactOptional()
+          .optional()
           .describe("The primary would run, but take no writes for want of a standby"),
       }),
     ),
