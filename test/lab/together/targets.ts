@@ -35,7 +35,7 @@ export function targetOf(world: World, suffix: string, status: Overview): Target
   if (spared !== undefined) {
     const { cluster } = world;
     const survivor = targetOf(world, cluster.isStateless ? "web" : spared, status);
-    const all = [...nodesOf(cluster), cluster.arbitrator ?? []].flat();
+    const all = [...cluster.members, cluster.arbitrator ?? []].flat();
     const nodes = all.filter((node) => node !== survivor.node);
     return { ...survivor, nodes, node: nodes[0]! };
   }

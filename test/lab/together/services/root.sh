@@ -32,7 +32,7 @@ END
 
 echo 'host postgres app samenet trust' >>/etc/postgresql/17/main/pg_hba.conf
 
-printf '%s\n' 'bind 0.0.0.0' 'requirepass lab' 'masterauth lab' 'appendonly yes' 'repl-diskless-sync-delay 0' >>/etc/redis/redis.conf
+printf '%s\n' 'bind 0.0.0.0' 'requirepass lab' 'masterauth lab' 'appendonly yes' 'repl-diskless-sync-delay 0' 'shutdown-timeout 0' >>/etc/redis/redis.conf
 
 cat >/etc/systemd/system/billing.timer <<'END'
 [Timer]
