@@ -93,6 +93,13 @@ export class Executor {
     });
   }
 
+  /** Operations that wait for their delay to pass. */
+  delayed(): OperationRequest[] {
+    return [...this.#resources.values()].flatMap(({ delayed }) =>
+      [...delayed].map((job) => job.request),
+    );
+  }
+
   /** Recurring operations, in any state. */
   recurring(): OperationRequest[] {
     const jobs = [...this.#resources.values()].flatMap((queue) => [...queue.recurring.values()]);

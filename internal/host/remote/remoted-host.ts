@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import type { ExecutorOptions } from "../../engine/executor/mod.ts";
 import {
   Complaints,
@@ -13,6 +14,7 @@ import type { AgentHost } from "../agents/agent-host.ts";
 import { LocalEffects } from "../engine/local-effects.ts";
 import { listenLocal } from "../engine/local-server.ts";
 import { clock, now } from "../os/clock.ts";
+import { underRoot } from "../os/mod.ts";
 import { WatcherLink } from "../sbd/mod.ts";
 import type { Credentials } from "./credentials.ts";
 import { greetsSealed, SealedStream } from "./sealed-stream.ts";
@@ -62,6 +64,7 @@ export class RemotedHost {
       startedAt: now(),
       uuid: randomUUID,
       watcher: options.watcher,
+      mayHaveGuests: () => existsSync(underRoot("/run/libvirt")),
     });
     this.#watcherLink = new WatcherLink(options.log);
     this.#local = new LocalEffects(options.log, options.agents, (event) => this.#step(event));

@@ -15,8 +15,10 @@ const OWN = `emptying${OWN_PROBE}`;
 const TIMEOUT_MS = 60_000;
 
 export interface EmptyingPorts {
-  /** The operations that are running or waiting for their turn. */
+  /** The operations that are running, or waiting for their turn or their delay. */
   busy(): OperationRequest[];
+  /** OpenStack takes the fencing of a compute node for the end of guests that the cluster does not know. */
+  mayHaveGuests(): boolean;
   execute(request: OperationRequest): void;
   log(level: "notice" | "error", message: string): void;
 }
@@ -52,11 +54,16 @@ export class DaemonEmptying {
 
   /** Whether there is something to stop, and this daemon may do that. */
   get canBegin(): boolean {
-    return this.#isPossible && this.#phase === "resting" && !this.isEmpty;
+    return this.#isPossible && this.#phase === "resting" && !this.isEmpty && this.#knowsOrder;
+  }
+
+  /** What it has only found running, as after its own restart, may be needed by any of the others. */
+  get #knowsOrder(): boolean {
+    return this.#mayRun.size < 2 || this.#mayRun.values().every(({ action }) => STARTS.has(action));
   }
 
   get #isPossible(): boolean {
-    return this.#isAllowed && this.#isProbed;
+    return this.#isAllowed && this.#isProbed && !this.#ports.mayHaveGuests();
   }
 
   granted({ mayEmpty, isProbed }: { mayEmpty?: true; isProbed?: true }): void {

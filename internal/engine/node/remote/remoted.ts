@@ -2,6 +2,7 @@ import { ExitCode, type Instant } from "../../../foundations/base/mod.ts";
 import { recorded } from "../../../foundations/events/mod.ts";
 import type { LogLevel } from "../../../foundations/ports/mod.ts";
 import {
+  changesState,
   Executor,
   type ExecutorEffect,
   type ExecutorEvent,
@@ -42,6 +43,8 @@ export interface RemotedOptions extends ExecutorOptions {
   uuid(): string;
   /** Absent where SBD does not run. */
   watcher?: RemoteWatcher | undefined;
+  /** Whether this machine may run virtual machines. */
+  mayHaveGuests?: () => boolean;
 }
 
 export type RemotedEvent =
@@ -77,7 +80,8 @@ export class Remoted {
   readonly #tools: DaemonTools;
   readonly #checks: DaemonChecks;
   readonly #emptying = new DaemonEmptying({
-    busy: () => this.#executor.busy(),
+    busy: () => [...this.#executor.busy(), ...this.#executor.delayed().filter(changesState)],
+    mayHaveGuests: () => this.#mayHaveGuests(),
     execute: (request) => this.#execute({ type: "execute", request }),
     log: (level, message) => this.#log(level, message),
   });
@@ -101,9 +105,11 @@ export class Remoted {
   #now: Instant = { monotonicMs: 0, wallMs: 0 };
 
   readonly #startState: string | undefined;
+  readonly #mayHaveGuests: () => boolean;
 
   constructor(options: RemotedOptions) {
     this.#startState = options.env[START_STATE];
+    this.#mayHaveGuests = options.mayHaveGuests ?? (() => false);
     this.#executor = new Executor(options);
     this.#monitors = new DaemonMonitors(this.#executor);
     const emit = (effect: RemotedEffect): void => void this.#out.push(effect);

@@ -133,7 +133,7 @@ export class RemotePromises {
     if (cib === this.#reviewed || factsOf(cib).promises.size === 0) return;
     this.#reviewed = cib;
     const resources = cib.first("configuration")?.first("resources");
-    const connections = new Set(resources?.elements("primitive").map(({ id }) => id));
+    const connections = new Set(resources?.descendants("primitive").map(({ id }) => id));
     for (const node of factsOf(cib).promises.keys())
       if (group.hasOlderMember || !connections.has(node)) this.withdraw(node);
   }

@@ -1,7 +1,7 @@
 /** Steps 7 and 8 of "The remote node" in internal/safety.md. */
 import { expect, test } from "bun:test";
 import { place } from "../../world/remote/configuration.ts";
-import { pairs, service } from "../clusters.ts";
+import { pairs, service, setProperty } from "../clusters.ts";
 import { leasedSite } from "./leased-site.ts";
 
 const beside = (meta: Record<string, string>) => ({
@@ -36,6 +36,31 @@ test.each(["is-managed", "allow-migrate"])("with %s it is reset, as the check sa
   cut("far1");
   cluster.run(25_000);
   expect(remote.resets).toBe(1);
+});
+
+test("a node with a hypervisor is reset, since it may have guests that the cluster does not know", () => {
+  const { cluster, cut, remote } = leasedSite();
+  remote.machine.hasHypervisor = true;
+  cut("far1");
+  cluster.run(25_000);
+  expect(remote.resets).toBe(1);
+});
+
+test("a daemon that has found its services running does not guess the order of their stops", () => {
+  const { cluster, cut, remote } = leasedSite(beside({}));
+  setProperty(cluster, "maintenance-mode", "true");
+  cluster.run(3_000);
+  remote.machine.step({ type: "stop" });
+  cluster.run(5_000);
+  remote.boot();
+  cluster.run(5_000);
+  setProperty(cluster, "maintenance-mode", "false");
+  cluster.run(60_000);
+  const from = cluster.log.length;
+  cut("far1");
+  cluster.run(25_000);
+  const stops = cluster.log.slice(from).filter((line) => /far1 +agent +stop/.test(line));
+  expect([stops, remote.resets]).toEqual([[], 1]);
 });
 
 test("a fencing by hand is a reset", () => {

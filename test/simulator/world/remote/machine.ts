@@ -26,6 +26,7 @@ export class RemoteMachine {
   hurt = false;
   /** Members whose certificate it refuses. In TLS 1.3 they learn that only after their handshake. */
   readonly distrusted = new Set<string>();
+  hasHypervisor = false;
   /** Its daemon was asked to stop, and still runs. */
   isStopping = false;
   /** Told when its watchdog has reset it. */
@@ -90,6 +91,7 @@ export class RemoteMachine {
       env: {},
       startedAt: this.#now(),
       uuid: () => this.#cluster.random.uuid(),
+      mayHaveGuests: () => this.hasHypervisor,
     });
     this.step({ type: "start" });
   }
