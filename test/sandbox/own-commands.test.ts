@@ -125,6 +125,7 @@ const RUNS: Record<string, [string, ...number[]]> = {
   "node remove": ["node2", 2],
   "node address": ["node2=192.0.2.2", 2],
   "node restore": ["nosuch", 1],
+  "node lost": ["nosuch", 1],
   "node can-stop": ["node2 --wait 120 --save health.json", 0],
   "node recovered": ["health.json --wait 120", 0],
   "rolling restart": ["--dry-run", 0],
