@@ -17,6 +17,8 @@ export interface Copier {
   keep(node: string): Promise<string | null>;
   /** Resolves to whether the node has got any file back, and says so. */
   putBack(node: string): Promise<boolean>;
+  /** No node keeps the new files. */
+  giveUp(): Promise<void>;
 }
 
 export interface SyncWish {
@@ -140,7 +142,12 @@ class Stages {
   /** Before the others get this node's files. On the way back, it gets others itself. */
   #ownTest(): Stage[] {
     const node = this.#now.facts.seenFrom;
-    return this.#wish.isBack ? [] : [{ node, act: () => this.#copier.test(node) }];
+    const stage = {
+      node,
+      act: () => this.#copier.test(node),
+      takeBack: () => this.#copier.giveUp(),
+    };
+    return this.#wish.isBack ? [] : [stage];
   }
 
   #copy(node: string): Stage {
@@ -166,7 +173,7 @@ class Stages {
       this.#copied.delete(node);
       if ((await this.#copier.putBack(node)) && isInUse) await this.#revive(site, node);
     }
-    await this.#keep();
+    await (this.#copied.size === 0 ? this.#copier.giveUp() : this.#keep());
   }
 
   /** Has the service on this node use its former files again. */

@@ -62,6 +62,9 @@ export function copierOf(
       if (kept.ok && kept.value !== null) print(`${node} has its former files in ${kept.value}`);
       return failureOf(kept);
     },
+    async giveUp() {
+      for (const each of waiting.splice(0)) await ask(each, { step: "give-up" });
+    },
     async putBack(node) {
       const back = await ask(node, { step: "put-back" });
       if (!back.ok) print(`${node} may STILL HAVE the new files: ${back.error}`);

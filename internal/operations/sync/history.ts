@@ -40,8 +40,8 @@ export interface Taken {
 
 interface Stored {
   now: Snapshot | null;
-  /** Until `keep` or `putBack`. With `isBack`, it takes `last` back. */
-  open?: Taken & { isBack: boolean };
+  /** Until `keep` or `putBack`. With `isBack`, it takes `last` back. With `hasFailed`, no node has kept its files. */
+  open?: Taken & { isBack: boolean; hasFailed?: true };
   last?: Taken & { isTakenBack?: boolean };
 }
 
@@ -75,9 +75,10 @@ export class History {
   }
 
   /** A file that the settings no longer name has not been removed, so its mark says nothing. */
-  listing({ files, scope }: Collected): NonNullable<Listing["history"]> {
+  listing(own: Collected): NonNullable<Listing["history"]> {
+    const { files, scope } = own;
     const { now, open } = this.#read();
-    const marks = Object.entries(now?.base ?? {});
+    const marks = Object.entries({ ...now?.base, ...restoredMarks(open, own) });
     const counted = marks.filter(([path]) => files.has(path) || covers(scope, path));
     const { sync, isTakenBack = false } = this.latest(null) ?? {};
     return {
@@ -118,6 +119,12 @@ export class History {
   putBack(): void {
     const { open, last } = this.#read();
     if (open) this.#store({ now: open.before, ...(last && { last }) });
+  }
+
+  /** The sync stays the last one, so that `--back` takes the sender's mistake back. */
+  giveUp(): void {
+    const { open, ...rest } = this.#read();
+    if (open) this.#store({ ...rest, open: { ...open, hasFailed: true } });
   }
 
   /** A sync with a node of 0.7.0 keeps no base up to date. */
@@ -188,6 +195,14 @@ export class History {
     for (const name of disk.list(this.#copies))
       if (!needed.has(name)) fs.rmSync(join(this.#copies, name), { force: true });
   }
+}
+
+/** A file that is again as it was before a failed sync has not been edited, since no other node knows of the attempt. */
+function restoredMarks(open: Stored["open"], own: Collected): Base {
+  if (!open?.hasFailed || open.before === null) return {};
+  const files = listOf(own);
+  const marks = Object.entries(open.before.base);
+  return Object.fromEntries(marks.filter(([path, { state }]) => stateOf(files[path]) === state));
 }
 
 function snapshotOf(own: Collected, marks: Base, earlier: Snapshot | null): Snapshot {

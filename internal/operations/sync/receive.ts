@@ -111,6 +111,8 @@ async function takeStep(
     }
     case "keep":
       return locked(() => keep(replacement, history));
+    case "give-up":
+      return locked(() => history.giveUp()) ?? null;
     case "put-back":
       return announced(
         locked(() => {

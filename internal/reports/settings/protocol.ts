@@ -154,10 +154,10 @@ export type WayBack = z.infer<typeof WayBack>;
 
 /**
  * `write` and `back` replace files, and keep the former ones at hand until `keep` or `put-back`. `join` is for a node
- * that gets no file. `back` is about the sync with this `id`, and replaces no edit but those in `edited`.
+ * that gets no file, and `give-up` tells it that no node has kept any. `back` is about the sync with this `id`, and replaces no edit but those in `edited`.
  */
 export const SyncStep = z.union([
-  z.object({ step: z.enum(["test", "keep", "put-back"]) }),
+  z.object({ step: z.enum(["test", "keep", "put-back", "give-up"]) }),
   z.object({ step: z.literal("list"), folders: z.array(Path).optional() }),
   z.object({ step: z.literal("join"), note: Note.optional() }),
   z.object({ step: z.enum(["preview", "write"]), offer: Offer, note: Note.optional() }),

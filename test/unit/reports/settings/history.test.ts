@@ -151,3 +151,23 @@ test("what a sync of 0.7.0 has left open is put back, and its folders are never 
   }
   expect(Object.values(two.tree(folder))).toContain("own");
 });
+
+test("a mistake that no node has taken, and that was then removed, is no conflict", async () => {
+  const [one, two, three] = await synced();
+  one.edit({ [A]: "typo" });
+  expect((await sync(one, [two, three], { failsOn: "node2" })).isDone).toBe(false);
+  one.edit({ [A]: "a" });
+  two.edit({ [A]: "theirs" });
+  expect(await sync(two, [one, three])).toEqual({ isDone: true, said: [] });
+  expect(trees(one, three)).toEqual(Array(2).fill({ ...FIRST, [A]: "theirs" }));
+});
+
+test("a mistake that no node has taken can be taken back, and is not replaced unasked", async () => {
+  const [one, two, three] = await synced();
+  one.edit({ [A]: "typo" });
+  await sync(one, [two, three], { failsOn: "node2" });
+  two.edit({ [A]: "theirs" });
+  expect((await sync(two, [one, three])).said).toEqual([expect.stringContaining("CONFLICT")]);
+  expect(await back([one, two, three])).toEqual({ isDone: true, said: [] });
+  expect(trees(one, two)).toEqual([FIRST, { ...FIRST, [A]: "theirs" }]);
+});

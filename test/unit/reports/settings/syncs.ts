@@ -50,6 +50,7 @@ async function carryOut(transfer: Transfer, machines: Machine[], wishes: Wishes)
   for (const node of transfer.writes.keys()) {
     if ((await copier.copy(node)) !== null || node === wishes.failsOn) {
       await copier.putBack(node);
+      if (copied.length === 0) await copier.giveUp();
       break;
     }
     copied.push(node);
