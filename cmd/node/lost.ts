@@ -16,6 +16,7 @@ import {
   type Given,
   JOB_OPTIONS,
   out,
+  takeQuorumWarning,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
 import { printable } from "../../internal/foundations/base/mod.ts";
@@ -82,7 +83,11 @@ async function goOnWithout(options: Given<typeof OPTIONS>): Promise<number> {
   const now = options.yes ? before : await check();
   if (typeof now === "string") return notStarted(now);
   const failure = await carryOut(now, names);
-  if (failure === null) return await tellOutcome();
+  if (failure === null) {
+    // The bans had to be made without quorum, and this node has it now.
+    takeQuorumWarning();
+    return await tellOutcome();
+  }
   complainAs("node lost", failure);
   return 1;
 }

@@ -34,7 +34,7 @@ export interface KnownAgent {
     | "galera"
     | "mysql"
     | "mariadb"
-    | "score"
+    | "redis"
     | "hana";
   /** For an agent that also gives a promotion score to a replica that it would not promote after a crash: the node attribute, after the resource's id, that tells them apart. */
   inSync?: { suffix: string; value: RegExp };
@@ -191,7 +191,7 @@ export const KNOWN_AGENTS: Readonly<Record<string, KnownAgent>> = {
     ...REPL_INFO,
     units: ["redis", "redis-server", "valkey", "valkey-server"],
     keepsScore: true,
-    showsSync: "score",
+    showsSync: "redis",
   },
   "redis-server": { data: "cache" },
   valkey: { data: "cache" },

@@ -114,6 +114,8 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
   "promotion-waits.missing": "没有节点拥有 {subject} 上次使用的数据库",
   "promotion-waits.force":
     "请恢复缺席的节点。如果它已无法恢复，'pcs node attribute {node} {order}' 会提升 {node}，并丢失这些提交。",
+  "promotion-waits.succeed":
+    "请恢复缺席的节点。如果它已无法恢复，'{order}' 会提升 {node}，并丢失这些写入。",
   "promotion-waits.choose":
     "请检查数据是否已挂载，然后用 'pcs node attribute NODE {order}' 选择要使用哪个节点的数据库。",
 };

@@ -127,6 +127,8 @@ export const ENGLISH_REPLICATION = {
   "promotion-waits.missing": "No node has the database that {subject} last ran with",
   "promotion-waits.force":
     "Bring the missing node back. If it is lost for good, 'pcs node attribute {node} {order}' promotes {node} without those commits.",
+  "promotion-waits.succeed":
+    "Bring the missing node back. If it is lost for good, '{order}' promotes {node} without those writes.",
   "promotion-waits.choose":
     "Check that the data are mounted. Then choose the node whose database is to be used, with 'pcs node attribute NODE {order}'.",
 } as const;

@@ -11,7 +11,7 @@ import {
   resourceParameters,
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
-import { INFINITY_SCORE, parseScore } from "../../foundations/base/mod.ts";
+import { INFINITY_SCORE, isTrue, parseScore } from "../../foundations/base/mod.ts";
 import {
   evaluateRule,
   guardsData,
@@ -78,7 +78,7 @@ const READERS: Record<NonNullable<KnownAgent["showsSync"]>, Reader> = {
   galera: { read: behindWithoutScore, readWithoutPrimary: galeraWaits },
   mysql: { read: mysql },
   mariadb: { read: mariadb },
-  score: { read: behindWithoutScore },
+  redis: { read: behindWithoutScore, readWithoutPrimary: redisWaits },
   hana: { read: hana },
 };
 
@@ -115,6 +115,16 @@ function byScore({ id, attribute }: Signs, least: number): Reading {
 function behindWithoutScore(signs: Signs): Reading {
   const reading = byScore(signs, 0);
   return reading.state === "behind" ? reading : UNKNOWN;
+}
+
+/** With this parameter, an instance that starts gives itself no score until the last primary has been promoted. */
+function redisWaits({ id, attribute, parameter, property }: Signs): Reading | undefined {
+  const last = property(`${id}_REPL_INFO`);
+  const isWaiting =
+    isTrue(parameter("wait_last_known_master")) && attribute(`master-${id}`) === undefined;
+  return isWaiting && last
+    ? { ...UNKNOWN, hindrance: { step: "waiting", needed: [last] } }
+    : undefined;
 }
 
 function galeraWaits(signs: Signs): Reading | undefined {

@@ -3,6 +3,7 @@ import { shell } from "../../foundations/base/mod.ts";
 import { type Message, nameList, say } from "../../foundations/messages/mod.ts";
 import { finding, messagesOf, sentencesOf } from "./finding.ts";
 import type { Facts, Finding } from "./model.ts";
+import { decisionsNeeded } from "./replication.ts";
 
 /** The cluster nodes that this node's ring does not see. */
 export function unseenNodes({ nodes, ring }: Pick<Facts, "nodes" | "ring">): string[] {
@@ -56,7 +57,14 @@ export function* ofGoingAlone(facts: Facts): Generator<Finding> {
     const isServed = facts.resources.some(
       ({ parents, serving }) => parents.includes(resource) && serving,
     );
-    const order = shell`pcs ${command}`;
+    // The agent may wait for an order of its own too, and one line should be enough.
+    const ownOrders = decisionsNeeded(facts)
+      .filter(
+        ({ subject }) =>
+          resource === facts.resources.find((each) => each.id === subject)?.parents[0],
+      )
+      .flatMap(({ lastResort }) => lastResort ?? []);
+    const order = [shell`pcs ${command}`, ...ownOrders].join(" && ");
     const found = isServed
       ? reworded(finding("promotion-still-withheld", resource, command), {
           text: say("promotion-still-withheld.on", { subject: resource, node }),

@@ -154,7 +154,8 @@ function fillingDisks(resource: ResourceState, filling: Facts["nodes"], detail: 
 /** Where an agent waits, because going on could lose commits. */
 export function decisionsNeeded(facts: Facts): Finding[] {
   return facts.resources.flatMap(({ id, agent, serving, replicas = [] }) => {
-    const toServe = knownAgent(agent).joinsByPromotion ? toBootstrap : toPromote;
+    const { joinsByPromotion, showsSync } = knownAgent(agent);
+    const toServe = joinsByPromotion ? toBootstrap : showsSync === "redis" ? toSucceed : toPromote;
     const found = replicas.flatMap((each) => (serving ? toRejoin : toServe)(id, each, facts));
     // Findings of one kind and resource share their id, so the next shows when this one is settled.
     return found.slice(0, 1);
@@ -216,6 +217,20 @@ function toBootstrap(subject: string, { hindrance }: Replica, { nodes: all }: Fa
   const values = { ...forced, subject, nodes: nameList(nodes) };
   const words = worded(say("bootstrap-waits.text", values), say("bootstrap-waits.next", values));
   return [{ ...finding("promotion-waits", subject), ...words, nodes }];
+}
+
+/** Redis's agent waits for the node that a property names, so the last resort is to name another. */
+function toSucceed(subject: string, { node, hindrance }: Replica, { nodes }: Facts): Finding[] {
+  const needed = hindrance?.needed ?? [];
+  const isThere = ({ name, state }: Facts["nodes"][number]): boolean =>
+    needed.includes(name) && (state === "online" || state === "joining");
+  if (needed.length === 0 || nodes.some(isThere)) return [];
+  const lastResort = shell`crm_attribute --set-name redis_replication --name ${`${subject}_REPL_INFO`} --update ${node}`;
+  const words = worded(
+    say("promotion-waits.needed", { subject, needed: anyOf(needed) }),
+    say("promotion-waits.succeed", { node, order: lastResort }),
+  );
+  return [{ ...finding("promotion-waits", subject), ...words, nodes: needed, lastResort }];
 }
 
 function anyOf([first = "", ...rest]: string[]): Message {
