@@ -2,10 +2,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { $ } from "bun";
-import { LAB, STATE } from "../harness/machines.ts";
+import { LAB, LAB_DIR, STATE } from "../harness/machines.ts";
 import { addHardware, removeHardware } from "../harness/watchdogs/hardware.ts";
 import { answersFile } from "./clients.ts";
 import { balancerPortOf, nodesOf } from "./clusters.ts";
+import { RED_HAT_PACKAGES } from "./red-hat.ts";
 import { PACKAGES, type Service } from "./services.ts";
 import { type World, within } from "./world.ts";
 
@@ -22,9 +23,7 @@ export const varOf = (node: string): string => join(STATE, node, "root/var");
 export async function build(world: World, started: DisposableStack): Promise<void> {
   const { cluster, machines, services } = world;
   await world.lab("down");
-  await world.lab("rootfs", ROOT, ...PACKAGES.split(" "));
-  process.env["LAB_SETUP"] = join(import.meta.dir, "services/root.sh");
-  await world.lab("up", ROOT, `${machines.length}`);
+  await world.lab("up", await prepareRoot(world), `${machines.length}`);
   // The firmware in watch.ts boots the machines.
   await world.lab("reboots", "off");
   await Promise.all(machines.map((node) => giveOwnVar(world, node)));
@@ -47,6 +46,20 @@ export async function build(world: World, started: DisposableStack): Promise<voi
   surround(world, started);
   for (const service of services) await addService(world, service);
   for (const service of services) startClient(world, service, started);
+}
+
+/** Returns its name, and sets the script that gives it the applications' settings. */
+async function prepareRoot(world: World): Promise<string> {
+  const { isRedHat, name } = world.cluster;
+  const root = isRedHat ? `${ROOT}-red-hat` : ROOT;
+  await world.lab("rootfs", root, ...PACKAGES.split(" "), ...(isRedHat ? RED_HAT_PACKAGES : []));
+  const scripts = ["root.sh", ...(isRedHat ? ["red-hat.sh"] : [])].map((file) =>
+    readFileSync(join(import.meta.dir, "services", file), "utf8"),
+  );
+  const setup = join(LAB_DIR, `together-${name}.sh`);
+  writeFileSync(setup, scripts.join("\n"));
+  process.env["LAB_SETUP"] = setup;
+  return root;
 }
 
 function surround(world: World, started: DisposableStack): void {

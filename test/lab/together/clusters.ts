@@ -16,6 +16,8 @@ export interface Cluster {
   balancer?: string;
   /** The ring uses only the second network, and the clients and the names only the first. */
   hasOwnRing?: true;
+  /** Its machines imitate Red Hat's layouts, and firewalld runs. */
+  isRedHat?: true;
   /** Its only events, if the others would show nothing new. */
   only?: string[];
   /** The options of `muster init`. */
@@ -61,6 +63,16 @@ export const CLUSTERS: Cluster[] = [
     extend: addRemotes,
   },
   {
+    name: "pair-with-remote",
+    members: TWO,
+    arbitrator: "node3",
+    remotes: ["node4"],
+    init: `--arbitrator node3 ${BY_WATCHDOG}`,
+    nodesOf: { site: ["node4", "node1"], database: TWO },
+    extend: addRemotes,
+    only: ["power-loss", "cut"],
+  },
+  {
     name: "routed",
     members: THREE,
     init: BY_WATCHDOG,
@@ -77,6 +89,7 @@ export const CLUSTERS: Cluster[] = [
     init: `--fence 'fence_lab pcmk_host_list=${THREE}' --with-watchdog ${BY_WATCHDOG}`,
     switchesOff: true,
   },
+  { name: "red-hat", members: THREE, init: BY_WATCHDOG, isRedHat: true },
   { name: "patient", members: THREE, init: `--pause 30 ${BY_WATCHDOG}`, only: ["named-pause"] },
   {
     name: "own-ring",

@@ -26,6 +26,6 @@ export function shares(): string[] {
       pair.split(",").every((name) => names.includes(name)),
     ).length;
     const all = names.length * (names.length - 1);
-    return `${cluster.name}: ${names.length} events; ${run} of ${all} pairs have run (${((100 * run) / all).toFixed(1)} %)`;
+    return `${cluster.name}: ${names.length} events; ${run} of ${all} pairs have run (${((100 * run) / (all || 1)).toFixed(1)} %)`;
   });
 }

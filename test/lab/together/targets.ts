@@ -21,6 +21,7 @@ const ALL_BUT = /^all-but-(.*)/;
 
 export function hasTarget(cluster: Cluster, suffix: string): boolean {
   if (ALL_BUT.test(suffix)) return true;
+  if (suffix === "host") return cluster.remotes !== undefined;
   const service = serviceOf(suffix === "standby" ? "primary" : suffix);
   if (service !== undefined) return runsOn(service, cluster);
   const nodes = FIXED[suffix]?.(cluster) ?? nodesOf(cluster).filter((node) => node === suffix);
@@ -29,6 +30,10 @@ export function hasTarget(cluster: Cluster, suffix: string): boolean {
 
 export const placeOf = ({ id }: Service, { services }: Overview): string | undefined =>
   services.find(({ name }) => name === id)?.servesOn[0];
+
+/** The member that has the connection to the remote node of the suffix `remote`. */
+const hostOf = ({ remotes }: Cluster, { resources }: Overview): string | undefined =>
+  resources.find(({ id }) => id === remotes?.at(-1))?.instances[0]?.node;
 
 export function targetOf(world: World, suffix: string, status: Overview): Target {
   const spared = ALL_BUT.exec(suffix)?.[1];
@@ -40,13 +45,14 @@ export function targetOf(world: World, suffix: string, status: Overview): Target
     return { ...survivor, nodes, node: nodes[0]! };
   }
   const isStandby = suffix === "standby";
-  const service = serviceOf(isStandby ? "primary" : suffix) ?? world.services[0]!;
+  const wanted = serviceOf(isStandby ? "primary" : suffix)?.name;
+  const service = world.services.find(({ name }) => name === wanted) ?? world.services[0]!;
   const place = placeOf(service, status)!;
   const others = world.nodesOf(service).filter((node) => node !== place);
   // Each move takes the next node, so that a service visits all of them.
   const other = others.find((node) => node > place) ?? others[0]!;
-  const named =
-    suffix === "dc" ? status.dc! : isStandby ? other : serviceOf(suffix) ? place : suffix;
+  const byRole = { dc: status.dc, host: hostOf(world.cluster, status), standby: other };
+  const named = byRole[suffix as keyof typeof byRole] ?? (serviceOf(suffix) ? place : suffix);
   const nodes = FIXED[suffix]?.(world.cluster) ?? [named];
   return { nodes, node: nodes[0]!, service, other };
 }

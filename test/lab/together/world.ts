@@ -7,6 +7,7 @@ import { LAB, peek, STATE } from "../harness/machines.ts";
 import { disarm } from "../harness/watchdogs/hardware.ts";
 import { balancerPortOf, type Cluster, nodesOf } from "./clusters.ts";
 import type { Order } from "./judge/story.ts";
+import { onRedHat } from "./red-hat.ts";
 import { runsOn, SERVICES, type Service } from "./services.ts";
 
 export const nowS = (): number => Date.now() / 1000;
@@ -48,7 +49,8 @@ export class World {
 
   constructor(cluster: Cluster, log: string) {
     this.cluster = cluster;
-    this.services = SERVICES.filter((each) => runsOn(each, cluster));
+    const services = SERVICES.filter((each) => runsOn(each, cluster));
+    this.services = cluster.isRedHat ? services.map(onRedHat) : services;
     this.machines = [
       nodesOf(cluster),
       cluster.arbitrator ?? [],

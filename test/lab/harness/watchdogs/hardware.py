@@ -92,7 +92,8 @@ def attach(node, number):
 
 def timeout(node):
     try:
-        with open(f"{FOLDER}/../{node}/root/etc/default/sbd") as file:
+        debian, red_hat = (f"{FOLDER}/../{node}/root/etc/{folder}/sbd" for folder in ("default", "sysconfig"))
+        with open(debian if os.path.exists(debian) else red_hat) as file:
             settings = dict(re.findall(r'^(\w+)="?([^"\n]*)', file.read(), re.M))
         return WATCHDOG_S if settings.get("SBD_DEVICE") else int(settings["SBD_WATCHDOG_TIMEOUT"])
     except (OSError, KeyError):

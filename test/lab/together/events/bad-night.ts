@@ -43,7 +43,7 @@ async function reinstall(world: World, node: string): Promise<void> {
   await world.powerOff(node);
   await world.erase(node, [
     "etc/corosync/{corosync.conf,authkey}",
-    "etc/{pacemaker/authkey,default/sbd}",
+    "etc/{pacemaker/authkey,{default,sysconfig}/sbd}",
     "var/lib/{pacemaker/cib,corosync,pcsd}/*",
   ]);
 }

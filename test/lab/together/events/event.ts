@@ -55,7 +55,17 @@ export interface Happening {
 
 /** Suffixes for events that happen to a machine. */
 export const MEMBERS = ["primary", "standby", "dc"];
-export const MACHINES = ["site", "primary", "web", "timer", "cache", "standby", "dc", "remote"];
+export const MACHINES = [
+  "site",
+  "primary",
+  "web",
+  "timer",
+  "cache",
+  "standby",
+  "dc",
+  "remote",
+  "host",
+];
 /** Suffixes for events that happen to a service. */
 export const PROGRAMS = ["site", "primary", "web", "cache"];
 
