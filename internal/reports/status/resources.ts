@@ -106,7 +106,10 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
   const first = copies[0]!;
   const parents = parentsOf(first);
   const instances = copies.flatMap((copy) =>
-    copy.activeOn.map((node) => ({ node: hostOf(node).name, state: stateOn(copy, node) })),
+    copy.activeOn.map((node) => ({
+      node: hostOf(node).name,
+      state: isOutOfSight(working, node) ? "lost" : stateOn(copy, node),
+    })),
   );
   const { clone, promotable } = first.top();
   const disabled = disablerOf(first, parents);
@@ -238,6 +241,13 @@ function isMultiplyActive(copy: Resource): boolean {
 /** What runs in a bundle is shown where its container runs. */
 function hostOf(node: Node): Node {
   return (node.isBundle && node.connection?.launcher?.activeOn[0]) || node;
+}
+
+/** With quorum, another member takes over from a lost connection host within seconds. Without it, nothing tells of the remote node. */
+function isOutOfSight({ haveQuorum }: WorkingSet, { connection }: Node): boolean {
+  return (
+    !haveQuorum && connection?.activeOn.some(({ online, unclean }) => unclean || !online) === true
+  );
 }
 
 function stateOn(resource: Resource, node: Node): Instance["state"] {

@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
 import type { ClusterCopy } from "../../../../internal/reports/forecast/mod.ts";
 import { type Facts, factsOf, judge, noFacts } from "../../../../internal/reports/status/mod.ts";
-import { paperCluster, service, TIME } from "../../../harness/paper-cluster.ts";
+import { paperCluster, service, TIME, withRemote } from "../../../harness/paper-cluster.ts";
 
 const stopped = (machine: Facts["machine"]) =>
   judge({ ...noFacts("stopped", "node1"), machine }).findings;
@@ -40,4 +40,18 @@ test("a node without quorum does not say that a service is down, since others ma
   expect(judge(factsOf(unpackStatus(cib, TIME), "node1")).findings[0]!.text).toBe(
     "node1 has no quorum. So this node cannot run shop, nor tell whether another node does",
   );
+});
+
+test.each([
+  ["1", "started"],
+  ["0", "lost"],
+])("with have-quorum=%s, a service on a remote node whose host is lost is %s", (quorum, state) => {
+  const event = (copy: ClusterCopy): void => {
+    const facts = factsOf(unpackStatus(copy.cib, TIME), "node3");
+    copy.loseNode(facts.resources.find(({ id }) => id === "far")!.instances[0]!.node);
+    copy.cib.set("have-quorum", quorum);
+  };
+  const cib = paperCluster({ ...withRemote(true), event });
+  const { resources } = factsOf(unpackStatus(cib, TIME), "node3");
+  expect(resources.find(({ id }) => id === "a")!.instances).toEqual([{ node: "far", state }]);
 });
