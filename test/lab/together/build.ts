@@ -81,8 +81,8 @@ async function addService(world: World, service: Service): Promise<void> {
     writeFileSync(file, service.restrict(readFileSync(file, "utf8"), nodes, others));
   }
   await world.must("node1", `muster apply /lab/${name} --yes --wait`);
-  // By own-application.md. Up to 0.7.0, the first sync needs --force.
-  const sync = `muster sync ${service.id} --yes`;
+  // By own-application.md. Up to 0.7.0, the first sync needs --force. No file differs, so a reload would only cost time.
+  const sync = `muster sync ${service.id} --yes --no-reload`;
   const [first] =
     (await world.status())?.services.find((each) => each.name === service.id)?.servesOn ?? [];
   if (!service.settings) return;

@@ -138,6 +138,8 @@ export const BAD_NIGHT_EVENTS: Event[] = [
     harm: "isolates",
     stopsServices: true,
     outageS: FAILOVER_S,
+    // L141
+    uncountedS: { database: 7 },
     lastsS: 45,
     async begin(world, { node }) {
       await world.order("muster stop haproxy --yes", { node });
