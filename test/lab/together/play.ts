@@ -85,6 +85,7 @@ export class Play {
         0,
         ...happenings.map(({ event }) => event.uncountedS?.[service.name] ?? 0),
       ),
+      overcountedS: Math.max(0, ...happenings.map(({ event }) => event.overcountedS ?? 0)),
       secondWriter: service.secondWriter?.(answersOf(service).filter(({ atS }) => atS > fromS)),
       lostWrites: await this.#lostWrites(service),
     }));

@@ -36,8 +36,10 @@ export interface Event {
   outageS: number;
   /** How many commands of the status's advice each service may need, if fewer than usual. */
   mostAdvised?: number;
-  /** By service: the seconds of its outage that a numbered known limit keeps out of muster's record. */
+  /** By service: the seconds of its outage that a numbered known limit keeps from the status and the record. */
   uncountedS?: Record<string, number>;
+  /** The seconds that a numbered known limit adds to the record of a service. */
+  overcountedS?: number;
   /** No service is expected before it has ended. */
   stopsServices?: true;
   /** It ends when the services are back, but not before this time is over. */

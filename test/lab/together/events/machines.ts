@@ -197,6 +197,8 @@ export const MACHINE_EVENTS: Event[] = [
     targets: MACHINES,
     fits: ({ init }) => init.includes("--pause 30"),
     outageS: 35,
+    // L141
+    uncountedS: { web: 25, site: 25, database: 25, timer: 25 },
     begin: pauseFor(25),
   },
   { name: "reboot", targets: MACHINES, harm: "removes", outageS: MOVE_S, begin: goDown("reboot") },

@@ -30,6 +30,8 @@ export const PROGRAM_EVENTS: Event[] = [
     targets: MEMBERS,
     harm: "breaks",
     outageS: FAILOVER_S,
+    // L141
+    overcountedS: 12,
     begin: typing(() => "systemctl kill --kill-whom=main --signal=KILL corosync"),
   },
   {

@@ -50,13 +50,14 @@ function* trueStatus(story: Story): Generator<string> {
 
 function lieOf(
   { node, fromS, atS, code, status }: Poll,
-  { name, id, outages }: ServiceStory,
+  { name, id, outages, uncountedS = 0 }: ServiceStory,
   story: Story,
 ): string | undefined {
   const said = status.services.find((each) => each.name === id);
   if (said === undefined) return undefined;
   const sinceS = fromS - NOTICE_S;
-  const isDown = outages.some((each) => each.fromS < sinceS && atS + FIRST_ANSWER_S < each.toS);
+  const dueS = fromS - Math.max(NOTICE_S, uncountedS);
+  const isDown = outages.some((each) => each.fromS < dueS && atS + FIRST_ANSWER_S < each.toS);
   // In maintenance nothing is monitored, and the status says so.
   if (isDown && said.state === "running" && said.managed)
     return `${node} said that ${name} serves, while its client got no answer`;
@@ -85,7 +86,7 @@ function lieOf(
 
 function* trueDowntime({ services, reports, lacks }: Story): Generator<string> {
   if (reports.length === 0 && lacks.length === 0) yield "no node has reported the availability";
-  for (const { name, id, outages, uncountedS = 0 } of services) {
+  for (const { name, id, outages, uncountedS = 0, overcountedS = 0 } of services) {
     const seenS = outages.reduce((sum, each) => sum + lengthOf(each), 0);
     const slackS = Math.max(TOLERANCE.leastS, TOLERANCE.share * seenS);
     const wrong = reports.flatMap(({ node, availability }) => {
@@ -93,7 +94,8 @@ function* trueDowntime({ services, reports, lacks }: Story): Generator<string> {
       if (figures === undefined) return `${node} has no record of ${name}`;
       const downS = (figures.plannedMs + figures.unplannedMs) / 1000;
       const unknownS = figures.unknownMs / 1000;
-      return downS <= seenS + slackS && downS + unknownS + uncountedS >= seenS - slackS
+      return downS - overcountedS <= seenS + slackS &&
+        downS + unknownS + uncountedS >= seenS - slackS
         ? []
         : `${name} was down for ${seconds(seenS)}; ${node} reports ${seconds(downS)}, and ${seconds(unknownS)} as unknown`;
     });

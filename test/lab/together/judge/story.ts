@@ -55,8 +55,9 @@ export interface ServiceStory {
   allowedS: number;
   /** An outage counts from here at the earliest, since nothing promises a service before. */
   dueS: number;
-  /** What a known limit keeps out of the reported downtime. */
+  /** What a known limit keeps out of the reported downtime, and what one adds to it. */
   uncountedS?: number;
+  overcountedS?: number;
   secondWriter: string | undefined;
   /** The number of acknowledged writes that it lacks; null if it could not be read. */
   lostWrites: number | null;

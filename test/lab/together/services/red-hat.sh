@@ -130,7 +130,8 @@ END
 package postgresql17-server postgresql17 $UNITS/postgresql-17.service /usr/pgsql-17/bin
 
 # The lines of install.md, and the services' own ports.
-firewall-offline-cmd -q --add-service=high-availability --add-service=http --add-service=postgresql --add-port=8080/tcp
+firewall-offline-cmd -q --add-service=high-availability --add-service=http --add-service=postgresql
+firewall-offline-cmd -q --add-port=8080/tcp
 systemctl -q enable firewalld
 
 rm -rf /var/lib/dpkg /var/lib/ucf /usr/bin/dpkg{,-query} /etc/debian_version /tmp/{rpm,package.*,shop.conf}
