@@ -5,7 +5,7 @@ import { type Facts, instancesFound, is, isOfEngine, type Line } from "../timeli
 export interface Watch {
   fromMs: number;
   toMs: number;
-  /** What the node found when the watch began. Null if it began before the period. */
+  /** What the node found when the watch began. Null if it began before the period, or if the node has met nobody who could tell. */
   found: Omit<EventOf<"snapshot">, "kind" | "oldestMs"> | null;
 }
 
@@ -35,11 +35,16 @@ export function watchesOf(facts: Facts, period: Period): Watch[] {
     open = null;
   };
   let [isQuorate, snapshot] = [period.wasWatching, -1];
+  // A snapshot from before the loss of the quorum does not show what has stopped since.
+  let isOutdated = false;
   for (const [at, line] of lines.entries()) {
     if (is(line, "engine-started", "engine-stopped", "ring-lost"))
       [isQuorate, snapshot] = [false, -1];
-    if (is(line, "snapshot")) snapshot = at;
-    if (is(line, "quorum")) isQuorate = line.event.quorate;
+    if (is(line, "snapshot")) [snapshot, isOutdated] = [at, false];
+    if (is(line, "quorum")) {
+      isOutdated ||= isQuorate && !line.event.quorate;
+      isQuorate = line.event.quorate;
+    }
     if (line.atMs < period.fromMs) continue;
     const previousMs = lines[at - 1]?.atMs ?? period.fromMs;
     if (is(line, "engine-stopped")) close(line.atMs);
@@ -50,7 +55,7 @@ export function watchesOf(facts: Facts, period: Period): Watch[] {
     } else if (is(line, "ring-lost") || !(isQuorate || period.ignoresQuorum))
       close(beforeDoubt(line.atMs, facts));
     else if (open === null && snapshot >= 0 && opens(lines, at))
-      open = { fromMs: line.atMs, found: foundAt(lines, snapshot) };
+      open = { fromMs: line.atMs, found: isOutdated ? null : foundAt(lines, snapshot) };
   }
   const lastMs = Math.max(period.aliveMs, lines.at(-1)?.atMs ?? 0);
   close(period.aliveMs >= period.toMs ? lastMs + 1 : beforeDoubt(lastMs, facts));

@@ -130,6 +130,18 @@ describe("a node that loses both others", () => {
     expect(downS(a)).toBe(36);
   });
 
+  test("counts it also if the quorum returns without a new member, and so without a snapshot", () => {
+    const a = part("a", [
+      ...alone,
+      [50, snapshot(ALL, "b")],
+      [131, quorum(true, 1)],
+      fenced(132, "b", "a human"),
+      fenced(132, "c", "a human"),
+      ...both(136, "start", "a"),
+    ]);
+    expect(downS(a)).toBe(36);
+  });
+
   test("counts nothing when it finds that they have gone on", () => {
     const a = part("a", [...alone, [160, quorum(true, 3)], [160, snapshot(ALL, "c")]]);
     expect([absences(timeline(a)), downS(a)]).toEqual([[], 0]);
