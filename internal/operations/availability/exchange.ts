@@ -6,7 +6,7 @@ import { askNode } from "../../command-support/peers/mod.ts";
 import { type Lanes, MONTHS_KEPT, printLanes } from "../../reports/availability/mod.ts";
 import { type Availability, Problem, type RecordRequest } from "../../reports/status/mod.ts";
 import { lanesIn, type Period, readMonths } from "./files.ts";
-import { latestLanes, thoroughWitness } from "./own.ts";
+import { latestLanes, latestSinceLastEvent, thoroughWitness } from "./own.ts";
 
 const Answer = z.array(z.string()).max(2 * MONTHS_KEPT);
 
@@ -24,10 +24,14 @@ export async function requireWholeView(): Promise<void> {
 export async function ownRecord({
   known,
   withLatest,
+  mayEndEarly,
   ...period
 }: RecordRequest): Promise<string[]> {
   await requireWholeView();
-  const latest = withLatest ? [printLanes(latestLanes(await thoroughWitness()))] : [];
+  const tell = mayEndEarly
+    ? latestSinceLastEvent
+    : async (): Promise<string> => printLanes(latestLanes(await thoroughWitness()));
+  const latest = withLatest ? [await tell()] : [];
   const months = [...readMonths(period).values()];
   return [...months.filter((text) => !known.includes(digestOf(text))), ...latest];
 }
@@ -35,13 +39,13 @@ export async function ownRecord({
 /** What the other nodes have beyond this node's files. With `withLatest`, also what is not in their files yet. */
 export async function askOthers(
   period: Period,
-  withLatest: boolean,
+  wanted: Pick<RecordRequest, "withLatest" | "mayEndEarly">,
   nodes: [node: string, timeoutMs: number][],
 ): Promise<{ lanes: Lanes; unanswered: Availability["unanswered"] }> {
   const known = [...readMonths(period).values()].map(digestOf);
   const unanswered: Availability["unanswered"] = [];
   const ask = async ([node, limitMs]: [string, number]): Promise<string[]> => {
-    const answer = await askNode(node, "ownRecord", { ...period, known, withLatest }, limitMs);
+    const answer = await askNode(node, "ownRecord", { ...period, known, ...wanted }, limitMs);
     const texts = answer.ok ? Answer.safeParse(answer.value).data : undefined;
     if (texts === undefined)
       unanswered.push({

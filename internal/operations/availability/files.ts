@@ -20,10 +20,15 @@ import {
 
 const POSITION = "position";
 const ANSWERS = "answers";
+const LATEST = "latest";
 
 /** What the nodes have last told the status. It is never added to the months, since its last minutes may be revised. */
 const Answers = z.object({ atMs: z.number(), areAll: z.boolean(), lanes: z.string() });
 type Answers = z.infer<typeof Answers>;
+
+/** What this node has seen and not stored yet, and the state of its events at that time. */
+const Latest = z.object({ events: z.string(), lanes: z.string() });
+type Latest = z.infer<typeof Latest>;
 
 export interface Period {
   fromMs: number;
@@ -90,12 +95,25 @@ export function addToMonths(lanes: Lanes, nowMs: number): void {
   if (oldest !== undefined) rmSync(join(folder(), `${oldest}.json`));
 }
 
-export function readPosition(): Position | null {
+function readAs<T>(name: string, schema: z.ZodType<T>): T | null {
   try {
-    return Position.parse(JSON.parse(read(POSITION) ?? ""));
+    return schema.parse(JSON.parse(read(name) ?? ""));
   } catch {
     return null;
   }
+}
+
+/** For what can be found out again. The caller may only read, or the disk may be full. */
+function tryToWrite(name: string, value: object): void {
+  try {
+    write(name, JSON.stringify(value));
+  } catch {
+    // The next caller does the work again.
+  }
+}
+
+export function readPosition(): Position | null {
+  return readAs(POSITION, Position);
 }
 
 export function writePosition(position: Position): void {
@@ -103,13 +121,17 @@ export function writePosition(position: Position): void {
 }
 
 export function readAnswers(): Answers | null {
-  try {
-    return Answers.parse(JSON.parse(read(ANSWERS) ?? ""));
-  } catch {
-    return null;
-  }
+  return readAs(ANSWERS, Answers);
 }
 
-export function writeAnswers(answers: Answers): void {
-  write(ANSWERS, JSON.stringify(answers));
+export function keepAnswers(answers: Answers): void {
+  tryToWrite(ANSWERS, answers);
+}
+
+export function readLatest(): Latest | null {
+  return readAs(LATEST, Latest);
+}
+
+export function keepLatest(latest: Latest): void {
+  tryToWrite(LATEST, latest);
 }

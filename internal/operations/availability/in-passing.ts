@@ -12,13 +12,14 @@ import {
   settled,
 } from "../../reports/availability/mod.ts";
 import { otherMembers } from "../incident/mod.ts";
-import { lanesIn, type Period, readAnswers, readMonths, writeAnswers } from "./files.ts";
-import { recordOfAll } from "./read.ts";
+import { askOthers } from "./exchange.ts";
+import { keepAnswers, lanesIn, type Period, readAnswers, readMonths } from "./files.ts";
+import { latestSinceLastEvent } from "./own.ts";
 
 /** Whoever has asked for something else does not wait longer for the record. */
 const PEER_MS = 5_000;
-/** A node that has not answered is asked again after this time. */
-const RETRY_MS = 30_000;
+/** A node that has not answered is asked again after this time. A slow one has its answer ready by then. */
+const RETRY_MS = 10_000;
 /** Within two rounds of upkeep, the files of every node have what any node has seen. */
 const UNSHARED_MS = 2_100_000;
 
@@ -44,12 +45,12 @@ async function latestOfAll(changedMs: number | null): Promise<Lanes> {
   if (isCurrent || changedMs === null || !isNew(changedMs))
     return parseLanes(kept?.lanes ?? "") ?? new Map();
   const period = { fromMs: rounded(nowMs - 86_400_000), toMs: rounded(nowMs) };
-  const { lanes, unanswered } = await recordOfAll(period, await otherMembers(PEER_MS, true));
-  try {
-    writeAnswers({ atMs: nowMs, areAll: unanswered.length === 0, lanes: printLanes(lanes) });
-  } catch {
-    // The caller may only read, or the disk is full. The next one asks again.
-  }
+  const [{ lanes: others, unanswered }, own] = await Promise.all([
+    askOthers(period, { withLatest: true, mayEndEarly: true }, await otherMembers(PEER_MS, true)),
+    latestSinceLastEvent(),
+  ]);
+  const lanes = clip(merge([lanesIn([own]), others]), period);
+  keepAnswers({ atMs: nowMs, areAll: unanswered.length === 0, lanes: printLanes(lanes) });
   return lanes;
 }
 

@@ -20,7 +20,7 @@ export async function keepRecord(): Promise<boolean> {
   writePosition(position);
   const others = await askOthers(
     { fromMs: 0, toMs: Date.now() },
-    false,
+    { withLatest: false },
     await otherMembers(PEER_MS),
   );
   addToMonths(others.lanes, Date.now());

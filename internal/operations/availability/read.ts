@@ -19,24 +19,12 @@ import {
 } from "../../reports/status/mod.ts";
 import { otherMembers } from "../incident/mod.ts";
 import { askOthers, requireWholeView } from "./exchange.ts";
-import { lanesIn, type Period, readMonths } from "./files.ts";
+import { lanesIn, readMonths } from "./files.ts";
 import { latestLanes, thoroughWitness } from "./own.ts";
 
 const USUAL_MS = 30 * 86_400_000;
 /** After many faults, a node needs a second of processor time, which a busy one gets slowly. */
 const PEER_MS = 30_000;
-
-export async function recordOfAll(
-  period: Period,
-  nodes: [node: string, timeoutMs: number][],
-): Promise<{ lanes: Lanes; unanswered: Availability["unanswered"]; xml: string | null }> {
-  const [{ lanes: others, unanswered }, witness] = await Promise.all([
-    askOthers(period, true, nodes),
-    thoroughWitness(),
-  ]);
-  const all = merge([latestLanes(witness), lanesIn(readMonths(period).values()), others]);
-  return { lanes: clip(settled(all), period), unanswered, xml: witness.records.cib };
-}
 
 /** The report has the services that are configured now, and then those that were deleted during or after the period. */
 export async function readAvailability(
@@ -52,8 +40,13 @@ export async function readAvailability(
       "The period has not begun, or ends before it begins",
       "Name an earlier beginning.",
     );
-  const { lanes, unanswered, xml } = await recordOfAll(period, await otherMembers(PEER_MS));
-  const cib = parseXml(xml ?? "");
+  const [{ lanes: others, unanswered }, witness] = await Promise.all([
+    askOthers(period, { withLatest: true }, await otherMembers(PEER_MS)),
+    thoroughWitness(),
+  ]);
+  const all = merge([latestLanes(witness), lanesIn(readMonths(period).values()), others]);
+  const lanes = clip(settled(all), period);
+  const cib = parseXml(witness.records.cib ?? "");
   const present = cib.ok ? servicesOf(cib.value).map(({ name }) => name) : [];
   const names = [...new Set([...present, ...namesIn(lanes, "service").sort()])];
   return { report: { ...reportOf(lanes, names, period), unanswered }, lanes };

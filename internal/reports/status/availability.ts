@@ -17,6 +17,8 @@ export const RecordRequest = z.object({
   toMs: Time,
   known: z.array(z.string().max(64)).max(100),
   withLatest: z.boolean(),
+  /** The latest may end earlier than now, if nothing has happened since. */
+  mayEndEarly: z.boolean().optional(),
 });
 export type RecordRequest = z.infer<typeof RecordRequest>;
 
