@@ -3,7 +3,7 @@
 import { askNode } from "../../command-support/peers/mod.ts";
 import { err, type Result, shell } from "../../foundations/base/mod.ts";
 import type { SyncStep } from "../../reports/settings/mod.ts";
-import { signed } from "./proof.ts";
+import { hasOnlyEnginesKey, signed } from "./proof.ts";
 import { receive } from "./receive.ts";
 
 /** Each of up to 10,000 files is flushed twice. */
@@ -40,6 +40,10 @@ export class SyncNodes {
 
   /** The error names the node. */
   readonly ask = async (node: string, step: SyncStep): Promise<Result<unknown>> => {
+    if (this.#remote.includes(this.#self) && !this.#remote.includes(node) && hasOnlyEnginesKey())
+      return err(
+        `${node} is a cluster node, which takes no files from a remote node; make the change there, and sync from there`,
+      );
     const request = signed(
       { node, service: this.#service, draft: this.#draft, ...step },
       this.#remote.includes(node),

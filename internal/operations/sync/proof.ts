@@ -19,6 +19,12 @@ function ownKeys(): { path: string; key: Uint8Array }[] {
   });
 }
 
+/** Without the ring's key, no cluster node accepts this node's requests. */
+export function hasOnlyEnginesKey(): boolean {
+  const [first] = ownKeys();
+  return first !== undefined && ![Paths.corosyncAuthkey, "sandbox"].includes(first.path);
+}
+
 function proofOf(key: Uint8Array, request: string): string {
   return createHmac("sha256", key).update(`sync ${request}`).digest("hex");
 }

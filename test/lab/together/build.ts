@@ -83,14 +83,16 @@ async function addService(world: World, service: Service): Promise<void> {
   await world.must("node1", `muster apply /lab/${name} --yes --wait`);
   // By own-application.md. Up to 0.7.0, the first sync needs --force. No file differs, so a reload would only cost time.
   const sync = `muster sync ${service.id} --yes --no-reload`;
-  const [first] =
-    (await world.status())?.services.find((each) => each.name === service.id)?.servesOn ?? [];
   if (!service.settings) return;
   const all = world.nodesOf(service);
   // A remote node has no tokens for the others until it asks for them.
   for (const node of all.filter((each) => world.cluster.remotes?.includes(each)))
     await world.must(node, `pcs host auth ${all.join(" ")} -u hacluster -p lab`);
-  await world.must(first!, `${sync} || ${sync} --force`);
+  const [serving] =
+    (await world.status())?.services.find((each) => each.name === service.id)?.servesOn ?? [];
+  // A member takes no files from a remote node.
+  const sender = [serving!, ...all].find((node) => world.cluster.members.includes(node));
+  await world.must(sender ?? serving!, `${sync} || ${sync} --force`);
 }
 
 function wordsOf(world: World, service: Service): string {
