@@ -50,6 +50,7 @@ export function copierOf(
 ): Copier {
   const failureOf = (answer: Result<unknown>): string | null => (answer.ok ? null : answer.error);
   const waiting = [...joins.keys()];
+  let mayBeKept = false;
   return {
     test: async (node) =>
       // Whoever has edited a unit here may not have told systemd.
@@ -63,10 +64,12 @@ export function copierOf(
       return failureOf(kept);
     },
     async giveUp() {
+      if (mayBeKept) return;
       for (const each of waiting.splice(0)) await ask(each, { step: "give-up" });
     },
     async putBack(node) {
       const back = await ask(node, { step: "put-back" });
+      mayBeKept ||= !back.ok;
       if (!back.ok) print(`${node} may STILL HAVE the new files: ${back.error}`);
       else
         print(back.value ? `${node} has got its files back.` : `No file has changed on ${node}.`);

@@ -91,7 +91,7 @@ export class History {
   note(own: Collected, marks: Base, sync: Sync | null, sent: string[] = []): void {
     const stored = this.#read();
     const files = listOf(own);
-    const base = { ...stored.now?.base };
+    const base = { ...stored.now?.base, ...restoredMarks(stored.open, own) };
     for (const [path, { state, lineage }] of Object.entries(marks))
       if (hasContent(state, files[path]?.exact))
         base[path] = { state: stateOf(files[path]), lineage };

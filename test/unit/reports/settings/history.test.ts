@@ -171,3 +171,24 @@ test("a mistake that no node has taken can be taken back, and is not replaced un
   expect(await back([one, two, three])).toEqual({ isDone: true, said: [] });
   expect(trees(one, two)).toEqual([FIRST, { ...FIRST, [A]: "theirs" }]);
 });
+
+test("that mistake does not return after a sync of another file", async () => {
+  const [one, two, three] = await synced();
+  one.edit({ [A]: "typo" });
+  await sync(one, [two, three], { failsOn: "node2" });
+  one.edit({ [A]: "a", [B]: "other" });
+  await sync(one, [two, three]);
+  one.edit({ [A]: "good" });
+  await sync(one, [two, three]);
+  await back([one, two, three]);
+  expect(trees(one, two)).toEqual(Array(2).fill({ [A]: "a", [B]: "other" }));
+});
+
+test("a mistake that a lost node has kept is repaired by the sender's next sync", async () => {
+  const [one, two, three] = await synced();
+  one.edit({ [A]: "typo" });
+  await sync(one, [two, three], { failsOn: "node2", missesPutBack: true });
+  one.edit({ [A]: "a" });
+  expect(await sync(one, [two, three])).toEqual({ isDone: true, said: [] });
+  expect(trees(two)).toEqual([FIRST]);
+});

@@ -20,6 +20,8 @@ export interface Wishes {
   steps?: number;
   /** This node refuses the new files. */
   failsOn?: string;
+  /** That node then no longer answers, and so keeps them. */
+  missesPutBack?: boolean;
   /** No node keeps a base, so the times decide, as in 0.7.0. */
   isOld?: boolean;
 }
@@ -32,10 +34,14 @@ export interface Told {
 
 const SHOP = { name: "shop", programs: ["shop"] };
 
-function askerOf(machines: Machine[], { steps = Infinity, isOld }: Wishes = {}): AskNode {
+function askerOf(
+  machines: Machine[],
+  { steps = Infinity, isOld, missesPutBack }: Wishes = {},
+): AskNode {
   let left = steps;
   return async (node, step) => {
     if (!/list|preview/.test(step.step) && left-- <= 0) return err("killed");
+    if (missesPutBack && step.step === "put-back") return err("no answer");
     return machines
       .find(({ name }) => name === node)!
       .ask({ ...step, ...(isOld && { note: undefined }) });
