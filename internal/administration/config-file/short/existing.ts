@@ -29,8 +29,8 @@ export function storageOf(parts: readonly Part[]): string {
 export function serversOf(parts: readonly Part[], nodes: readonly string[]): string[] {
   return parts
     .filter(({ type }) => /:(postgresql|galera|redis)$/.test(type))
-    .flatMap(({ type, parameters: { version, cluster, datadir, port } }) =>
-      nodes.map((node) => [type, version, cluster, datadir, port, node].join(" ")),
+    .flatMap(({ type, parameters: { cluster, datadir, port } }) =>
+      nodes.map((node) => [type, cluster, datadir, port, node].join(" ")),
     );
 }
 
@@ -51,9 +51,11 @@ export function whyNotChanged(name: string, wanted: Part[], parts: Part[]): Mist
   const [version, present] = [wanted, parts].map(
     (all) => ofType(all, POSTGRESQL)[0]?.parameters["version"],
   );
-  if (version !== undefined && present !== undefined && version !== present)
+  if (version !== undefined && version !== present)
     return [
-      `${name} has version ${present}, and version ${version} would start without its data. To upgrade, see 'muster help database'`,
+      present === undefined
+        ? `${name} names no version, and another than the one that runs would start without its data. If ${version} runs, first set it with 'pcs resource update ${ofType(parts, POSTGRESQL)[0]?.id} version=${version}'`
+        : `${name} has version ${present}, and version ${version} would start without its data. To upgrade, see 'muster help database'`,
       "version",
     ];
   if (storageOf(wanted) !== storageOf(parts)) return ofOtherStorage(name, wanted, parts);

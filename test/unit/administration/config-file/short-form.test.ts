@@ -150,11 +150,14 @@ test("another server for Redis is refused, since it would start empty", async ()
 
 const FOLDERS = { data: "nfs", device: "nas:/a", directory: ["/var/a", "/var/b"] };
 const DATABASE = { kind: "postgresql", address: "10.0.0.8", version: "16" };
+const ANY_VERSION = { kind: "postgresql", address: "10.0.0.8" };
 const WORKER = { unit: "worker", data: "none" };
 
 test.each([
   [{ a: DATABASE }, { a: { ...DATABASE, version: "17" } }, /version 17 would start without/],
   [{ a: DATABASE }, { b: { ...DATABASE, address: "10.0.0.9" } }, /same server .* service a/],
+  [{ a: ANY_VERSION }, { a: DATABASE }, /a names no version/],
+  [{ a: ANY_VERSION }, { b: { ...DATABASE, address: "10.0.0.9" } }, /same server .* service a/],
   [
     {},
     { a: { kind: "redis", address: "10.0.0.8" }, b: { kind: "redis", address: "10.0.0.9" } },
