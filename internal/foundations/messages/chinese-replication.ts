@@ -116,6 +116,8 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "请恢复缺席的节点。如果它已无法恢复，'pcs node attribute {node} {order}' 会提升 {node}，并丢失这些提交。",
   "promotion-waits.succeed":
     "请恢复缺席的节点。如果它已无法恢复，'{order}' 会提升 {node}，并丢失这些写入。",
+  "promotion-waits.pick":
+    "请恢复缺席的节点。如果它已无法恢复，请用 '{order}' 提升数据最新的节点。它的副本随后会覆盖其他所有副本。",
   "promotion-waits.choose":
     "请检查数据是否已挂载，然后用 'pcs node attribute NODE {order}' 选择要使用哪个节点的数据库。",
 };

@@ -129,6 +129,8 @@ export const ENGLISH_REPLICATION = {
     "Bring the missing node back. If it is lost for good, 'pcs node attribute {node} {order}' promotes {node} without those commits.",
   "promotion-waits.succeed":
     "Bring the missing node back. If it is lost for good, '{order}' promotes {node} without those writes.",
+  "promotion-waits.pick":
+    "Bring the missing node back. If it is lost for good, promote the node with the newest data by '{order}'. Its copy then replaces all others.",
   "promotion-waits.choose":
     "Check that the data are mounted. Then choose the node whose database is to be used, with 'pcs node attribute NODE {order}'.",
 } as const;

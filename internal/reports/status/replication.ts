@@ -220,17 +220,23 @@ function toBootstrap(subject: string, { hindrance }: Replica, { nodes: all }: Fa
 }
 
 /** Redis's agent waits for the node that a property names, so the last resort is to name another. */
-function toSucceed(subject: string, { node, hindrance }: Replica, { nodes }: Facts): Finding[] {
+function toSucceed(subject: string, { node, hindrance }: Replica, facts: Facts): Finding[] {
   const needed = hindrance?.needed ?? [];
   const isThere = ({ name, state }: Facts["nodes"][number]): boolean =>
     needed.includes(name) && (state === "online" || state === "joining");
-  if (needed.length === 0 || nodes.some(isThere)) return [];
-  const lastResort = shell`crm_attribute --set-name redis_replication --name ${`${subject}_REPL_INFO`} --update ${node}`;
-  const words = worded(
-    say("promotion-waits.needed", { subject, needed: anyOf(needed) }),
-    say("promotion-waits.succeed", { node, order: lastResort }),
-  );
-  return [{ ...finding("promotion-waits", subject), ...words, nodes: needed, lastResort }];
+  if (needed.length === 0 || facts.nodes.some(isThere)) return [];
+  const orderFor = (successor: string): string =>
+    shell`crm_attribute --set-name redis_replication --name ${`${subject}_REPL_INFO`} --update ${successor}`;
+  const text = say("promotion-waits.needed", { subject, needed: anyOf(needed) });
+  const found = { ...finding("promotion-waits", subject), nodes: needed };
+  // The agent does not tell which copy is the newest, and the promoted one replaces all others.
+  if (facts.resources.find(({ id }) => id === subject)!.instances.length > 1)
+    return [
+      { ...found, ...worded(text, say("promotion-waits.pick", { order: orderFor("NODE") })) },
+    ];
+  const lastResort = orderFor(node);
+  const next = say("promotion-waits.succeed", { node, order: lastResort });
+  return [{ ...found, ...worded(text, next), lastResort }];
 }
 
 function anyOf([first = "", ...rest]: string[]): Message {

@@ -45,13 +45,16 @@ test("a node without quorum does not say that a service is down, since others ma
 test.each([
   ["1", "started"],
   ["0", "lost"],
-])("with have-quorum=%s, a service on a remote node whose host is lost is %s", (quorum, state) => {
-  const event = (copy: ClusterCopy): void => {
-    const facts = factsOf(unpackStatus(copy.cib, TIME), "node3");
-    copy.loseNode(facts.resources.find(({ id }) => id === "far")!.instances[0]!.node);
-    copy.cib.set("have-quorum", quorum);
-  };
-  const cib = paperCluster({ ...withRemote(true), event });
-  const { resources } = factsOf(unpackStatus(cib, TIME), "node3");
-  expect(resources.find(({ id }) => id === "a")!.instances).toEqual([{ node: "far", state }]);
-});
+] as const)(
+  "with have-quorum=%s, a service on a remote node whose host is lost is %s",
+  (quorum, state) => {
+    const event = (copy: ClusterCopy): void => {
+      const facts = factsOf(unpackStatus(copy.cib, TIME), "node3");
+      copy.loseNode(facts.resources.find(({ id }) => id === "far")!.instances[0]!.node);
+      copy.cib.set("have-quorum", quorum);
+    };
+    const cib = paperCluster({ ...withRemote(true), event });
+    const { resources } = factsOf(unpackStatus(cib, TIME), "node3");
+    expect(resources.find(({ id }) => id === "a")!.instances).toEqual([{ node: "far", state }]);
+  },
+);

@@ -9,20 +9,22 @@ const STARTED = history("cache", "ocf:heartbeat:redis", [["start", 0]]);
 const ORDER = "crm_attribute --set-name redis_replication --name cache_REPL_INFO --update node1";
 
 /** node3 was the last primary. */
-function cluster({ waits = true, score = "", isBack = false }) {
+function cluster({ waits = true, score = "", isBack = false, hasTwo = false }) {
   const own = `<transient_attributes id="1">${pairs("instance_attributes", score)}</transient_attributes>`;
   const cib = cibOf(
     `<clone id="cache-clone">${pairs("meta_attributes", "promotable=true")}
     <primitive id="cache" class="ocf" provider="heartbeat" type="redis">
     ${pairs("instance_attributes", `wait_last_known_master=${waits}`)}</primitive></clone>`,
-    nodeState(1, STARTED, true, own) + nodeState(2, "", false) + nodeState(3, "", isBack),
+    nodeState(1, STARTED, true, own) +
+      nodeState(2, hasTwo ? STARTED : "", hasTwo) +
+      nodeState(3, "", isBack),
   );
   const last = `<cluster_property_set id="redis_replication"><nvpair id="last" name="cache_REPL_INFO" value="node3"/></cluster_property_set>`;
   cib.descendants("crm_config")[0]!.append(element(last));
   return cib;
 }
 
-const orders = (cib) =>
+const orders = (cib: ReturnType<typeof cluster>) =>
   judge(factsOf(read(cib), "node1")).findings.flatMap(({ lastResort }) => lastResort ?? []);
 
 test("the last resort names a successor", () => {
@@ -32,6 +34,7 @@ test("the last resort names a successor", () => {
 test.each([
   ["the agent does not wait", { waits: false }],
   ["the replica has a score", { score: "master-cache=1" }],
+  ["two replicas wait, and either may be the older one", { hasTwo: true }],
   ["the last primary's node is back", { isBack: true }],
 ])("no order is offered if %s", (_, given) => {
   expect(orders(cluster(given))).toEqual([]);
