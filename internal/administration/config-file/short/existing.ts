@@ -54,7 +54,7 @@ export function whyNotChanged(name: string, wanted: Part[], parts: Part[]): Mist
   if (version !== undefined && version !== present)
     return [
       present === undefined
-        ? `${name} names no version, and another than the one that runs would start without its data. If ${version} runs, first set it with 'pcs resource update ${ofType(parts, POSTGRESQL)[0]?.id} version=${version}'`
+        ? `${name} names no version so far. A version that differs from the running one would start without its data. If it runs version ${version}, first say so with 'pcs resource update ${ofType(parts, POSTGRESQL)[0]?.id} version=${version}'`
         : `${name} has version ${present}, and version ${version} would start without its data. To upgrade, see 'muster help database'`,
       "version",
     ];
