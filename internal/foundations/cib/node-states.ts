@@ -110,6 +110,20 @@ export function activeBeforeHistoryLoss(state: Element): Set<string> {
   return new Set(state.get("leftovers")?.match(/\S+/g));
 }
 
+/**
+ * On a remote node's state: what ran there without a failure when its history was erased, as in `web db=promoted`.
+ * Its daemon has lived on, so the status goes by this until the probes have answered. No decision rests on it.
+ */
+export const LAST_SEEN = "last_seen";
+
+/** By the id of each history that no result has replaced yet: whether that resource was promoted. */
+export function lastSeenOn(state: Element): Map<string, boolean> {
+  const isUntold = (id: string): boolean =>
+    historiesOf(state, id).every((history) => history.elements("lrm_rsc_op").every(isPending));
+  const words = (state.get(LAST_SEEN)?.match(/\S+/g) ?? []).map((word) => word.split("="));
+  return new Map(words.flatMap(([id, role]) => (isUntold(id!) ? [[id!, role !== undefined]] : [])));
+}
+
 /** A remote node's leftovers are void. A guest's machine runs on when its connection has ended in order. */
 export function isEmptied(state: Element, guest: boolean): boolean {
   if (state.get("in_ccm") === "true") return false;

@@ -10,7 +10,7 @@ import {
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
 import { addScores, isTrue, withoutInstance } from "../../foundations/base/mod.ts";
-import { jobAttribute, parseJobReport } from "../../foundations/cib/mod.ts";
+import { jobAttribute, lastSeenOn, parseJobReport, statesOf } from "../../foundations/cib/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled } from "../crm-output/mod.ts";
 import { checkReportsOf, doCommitsWait, pairsOf, reachIn, replicasOf } from "../forecast/mod.ts";
 import { failsItsChecks } from "./check-findings.ts";
@@ -18,6 +18,12 @@ import { addressStateOf } from "./link-addresses.ts";
 import type { Instance, ResourceState } from "./model.ts";
 import { excludedNodes } from "./places.ts";
 import { ageOfFailures } from "./progress.ts";
+
+interface Unprobed {
+  id: string;
+  node: Node;
+  isPromoted: boolean;
+}
 
 const PENDING: Record<string, Instance["state"]> = {
   start: "starting",
@@ -34,15 +40,27 @@ export function resourcesOf(working: WorkingSet): ResourceState[] {
     .flatMap(primitivesOf)
     .filter((each) => !each.orphan || each.activeOn.length > 0);
   const excluded = excludedNodes(working);
+  const unprobed = Map.groupBy(awaitingProbes(working), ({ id }) => id);
   return [...Map.groupBy(shown, (each) => withoutInstance(each.id))].map(([id, copies]) => {
     const top = copies[0]!.top();
     const keptOff = top.isClone ? excluded(top) : [];
     const places = (working.nodes.length - keptOff.length) * (top.clone?.nodeMax ?? 1);
     return {
-      ...resourceState(working, id, copies),
+      ...resourceState(working, id, copies, unprobed.get(id) ?? []),
       ...(keptOff.length > 0 && { keptOff, places }),
     };
   });
+}
+
+/** The probes after the loss of a remote node's connection host wait for its fencing, while the services there serve on. */
+function awaitingProbes({ cib, nodes }: WorkingSet): Unprobed[] {
+  return nodes
+    .filter(({ isRemote, online, unclean }) => isRemote && online && !unclean)
+    .flatMap((node) =>
+      statesOf(cib, node.name)
+        .flatMap((state) => [...lastSeenOn(state)])
+        .map(([id, isPromoted]) => ({ id: withoutInstance(id), node, isPromoted })),
+    );
 }
 
 /** Configured primitives that the scheduler has left out. */
@@ -102,16 +120,26 @@ function isLeftAlone({ config }: WorkingSet, copies: Resource[]): boolean {
   );
 }
 
-function resourceState(working: WorkingSet, id: string, copies: Resource[]): ResourceState {
+function resourceState(
+  working: WorkingSet,
+  id: string,
+  copies: Resource[],
+  unprobed: Unprobed[],
+): ResourceState {
   const first = copies[0]!;
   const parents = parentsOf(first);
-  const instances = copies.flatMap((copy) =>
+  const instances: Instance[] = copies.flatMap((copy) =>
     copy.activeOn.map((node) => ({
       node: hostOf(node).name,
       state: isOutOfSight(working, node) ? "lost" : stateOn(copy, node),
     })),
   );
   const { clone, promotable } = first.top();
+  for (const { node, isPromoted } of unprobed) {
+    if (copies.some(({ activeOn }) => activeOn.includes(node))) continue;
+    const state = !promotable ? "started" : isPromoted ? "promoted" : "unpromoted";
+    instances.push({ node: hostOf(node).name, state });
+  }
   const disabled = disablerOf(first, parents);
   const neverPromoted = promotable && clone?.promotedMax === 0;
   const unwatchedAs = unwatchedStates(first, instances);

@@ -217,14 +217,14 @@ export class RemoteInbox {
     );
   }
 
-  #appeared(link: RemoteLink, keepsAttributes: boolean): void {
-    if (!keepsAttributes) this.#options.forgetAttributes(link.name);
+  #appeared(link: RemoteLink, livesOn: boolean): void {
+    if (!livesOn) this.#options.forgetAttributes(link.name);
     const cib = this.#options.cib();
     const locks = propertiesOf({ cib, nowMs: this.#options.now().wallMs }).get("shutdown-lock");
     this.#options.change([
       ...staleFailureChanges(cib, link.name),
-      ...upChanges(cib, link, { attributes: keepsAttributes, locks }),
-      ...recordActiveOnRemote(cib, link.name),
+      ...upChanges(cib, link, { attributes: livesOn, locks }),
+      ...recordActiveOnRemote(cib, link.name, { livesOn }),
     ]);
   }
 

@@ -91,7 +91,7 @@ export class RemoteOperations {
     done: (error: string | null) => void,
     running: string[] = [],
   ): void {
-    const changes = recordActiveOnRemote(this.#options.cib(), link.name, running);
+    const changes = recordActiveOnRemote(this.#options.cib(), link.name, { also: running });
     if (changes.length > 0) this.#options.change(changes, "state");
     link.erasures += 1;
     this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), (error) => {

@@ -7,13 +7,16 @@ import {
   isEmptied,
   isGuest,
   isPending,
+  LAST_SEEN,
   lastOperation,
+  lastSeenOn,
 } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
 import {
   type CibChange,
   findNodeState,
   forgetUnlocked,
+  isUnderWay,
   nodeStateUpdate,
   showsStopped,
   transientAttributesPath,
@@ -28,6 +31,8 @@ const ANSWERED = new Set([OpStatus.DONE, OpStatus.ERROR].map(String));
 const SOMETHING_FOUND = new Set(
   [Ocf.ok, Ocf.promoted, Ocf.failedPromoted, Ocf.degraded, Ocf.degradedPromoted].map(String),
 );
+
+const RUNNING = new Set<string | null>([Ocf.ok, Ocf.promoted].map(String));
 
 /** Exit codes of a probe: not installed, not running. */
 const INACTIVE = new Set<string | null>(["5", "7"]);
@@ -84,8 +89,15 @@ function hasOnlyFailedProbe(history: Element): boolean {
   return operations.length > 0 && operations.every(isRefusedProbe);
 }
 
-/** What ran there by the history that is void now, or by an earlier one and was not probed since. */
-export function recordActiveOnRemote(cib: Element, name: string, also: string[] = []): CibChange[] {
+/**
+ * What ran there by the history that is void now, or by an earlier one and was not probed since.
+ * `livesOn`: its daemon is the same, and has stopped nothing by itself.
+ */
+export function recordActiveOnRemote(
+  cib: Element,
+  name: string,
+  { also = [], livesOn = true }: { also?: string[]; livesOn?: boolean } = {},
+): CibChange[] {
   const state = findNodeState(cib, name);
   const ids =
     state === null || isEmptied(state, isGuest(cib, name))
@@ -96,8 +108,33 @@ export function recordActiveOnRemote(cib: Element, name: string, also: string[] 
     else if (!hasOnlyFailedProbe(history)) ids.add(history.id);
   }
   for (const id of also) ids.add(id);
-  // Its probes cannot be counted on: they need the connection.
-  return recordActiveResources(cib, { uuid: name, name, remote: true }, [...ids], false);
+  return [
+    // Its probes cannot be counted on: they need the connection.
+    ...recordActiveResources(cib, { uuid: name, name, remote: true }, [...ids], false),
+    ...(state === null ? [] : recordLastSeen(state, livesOn)),
+  ];
+}
+
+function recordLastSeen(state: Element, livesOn: boolean): CibChange[] {
+  const seen = lastSeenOn(state);
+  for (const history of historiesOf(state).filter(runsWell)) {
+    const last = lastOperation(history)!;
+    seen.set(history.id, last.get("operation") === "promote" || last.get("rc-code") !== "0");
+  }
+  const words = [...seen].map(([id, isPromoted]) => (isPromoted ? `${id}=promoted` : id));
+  const text = livesOn ? words.join(" ") : "";
+  if (text === (state.get(LAST_SEEN) ?? "")) return [];
+  const input = nodeStateUpdate({ uuid: state.id, name: state.id }, {}, "do_state_transition");
+  input.first("node_state")!.set(LAST_SEEN, text);
+  return [{ operation: "modify", scope: "status", input }];
+}
+
+/** Its last operation has left it running, nothing is under way, and no monitor has failed since. */
+function runsWell(history: Element): boolean {
+  const last = lastOperation(history);
+  if (last === undefined || showsStopped(last) || isUnderWay(history)) return false;
+  const since = history.elements("lrm_rsc_op").filter((op) => callIdOf(op) >= callIdOf(last));
+  return since.every((op) => op.get("op-status") === "0" && RUNNING.has(op.get("rc-code")));
 }
 
 /** Its history was erased, or is about to be, and does not tell again yet of all that ran there. */

@@ -1,5 +1,7 @@
 /** Steps 4 to 6 of "The remote node" in internal/safety.md. */
 import { expect, test } from "bun:test";
+import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
+import { factsOf } from "../../../../internal/reports/status/mod.ts";
 import { INIT_WATCHDOG_MS } from "../../world/watchdogs/init.ts";
 import { pairs, service } from "../clusters.ts";
 import { leasedSite } from "./leased-site.ts";
@@ -94,9 +96,33 @@ test("step 6: and that of a host which is lost", () => {
   msUntilMoved(site, "far1");
 });
 
-test("a connection that moves is no outage", () => {
-  const { cluster, incidents } = leasedSite();
+/** Whether the status says that `app` runs. */
+function isShownRunning({ cluster, cibNow }: Site): boolean {
+  const working = unpackStatus(cibNow(), { nowMs: cluster.queue.nowMs });
+  return factsOf(working, "").services.some(({ state }) => state === "running");
+}
+
+test("the status does not show a service that the daemon has stopped by itself", () => {
+  const site = leasedSite();
+  const { cluster, cibNow, home } = site;
+  const serial = () => cibNow().byId("far1", "node_state")!.get("connection_serial");
+  const before = serial();
+  const heal = site.cut("far1");
   cluster.machine("node1").powerOff();
-  cluster.run(60_000);
+  expect(cluster.runUntil(() => home() === "", 20_000)).toBe(true);
+  heal();
+  expect(cluster.runUntil(() => serial() !== before, 20_000)).toBe(true);
+  expect([home(), isShownRunning(site)]).toEqual(["", false]);
+});
+
+test("a connection that moves is no outage", () => {
+  const site = leasedSite();
+  const { cluster, incidents } = site;
+  cluster.machine("node1").powerOff();
+  const seconds = Array.from({ length: 60 }, (_, second) => {
+    cluster.run(1_000);
+    return isShownRunning(site) ? [] : second;
+  });
+  expect(seconds.flat()).toEqual([]);
   expect(incidents()[1]).toMatchObject([{ cause: expect.stringMatching(/^node1/), absences: [] }]);
 });
