@@ -85,13 +85,15 @@ export class Sampler {
   readonly #mostOpen: number;
   /** The oldest first. */
   readonly #open = new Set<Open>();
-  #tick = 0;
+  #tick: number;
   /** When the first attempt after the last good answer began. */
   #askedAt: number | null = null;
   #last: Sample = {};
   #told: Report | null = null;
 
-  constructor(watch: Watch, attempt: Attempt, tell: (report: Report) => void) {
+  /** Samplers that count from the same `tick` make their attempts together. */
+  constructor(watch: Watch, attempt: Attempt, tell: (report: Report) => void, tick = 0) {
+    this.#tick = tick;
     this.#ticks = ticksOf(watch);
     this.#attempt = attempt;
     this.#tell = tell;

@@ -20,6 +20,11 @@ const POLL_MS = 50;
 /** The discard port. Where a service has no known port, a refusal from this one shows the route. */
 const ANY_PORT = 9;
 
+const [ON, RESET_AT_CLOSE] = [new Int32Array([1]), new Int32Array([1, 0])];
+
+/** The open attempts share one timer, since waking the thread costs more than an attempt. */
+const polls = new Set<() => void>();
+let timer: Timer | undefined;
 let libc: ReturnType<typeof openLibc> | null = null;
 
 function openLibc() {
@@ -43,8 +48,8 @@ export function knock(ip: string, port: number | null, done: (sample: Sample) =>
   const [family, offset] = target.length === 4 ? [AF_INET, 4] : [AF_INET6, 8];
   const fd = libc.socket(family, STREAM_NONBLOCK_CLOEXEC, 0);
   if (fd < 0) throw new Error("no socket");
-  libc.setsockopt(fd, ...DEFER_ACCEPT, new Int32Array([1]), 4);
-  libc.setsockopt(fd, ...LINGER, new Int32Array([1, 0]), 8);
+  libc.setsockopt(fd, ...DEFER_ACCEPT, ON, 4);
+  libc.setsockopt(fd, ...LINGER, RESET_AT_CLOSE, 8);
   // struct sockaddr_in or sockaddr_in6
   const address = Buffer.alloc(28);
   address.writeUInt16LE(family, 0);
@@ -54,19 +59,23 @@ export function knock(ip: string, port: number | null, done: (sample: Sample) =>
   libc.getsockname(fd, address, new Uint32Array([address.length]));
   // This node would answer itself, as a balancer's back end does that has the address on its loopback interface.
   const isOwn = address.subarray(offset, offset + target.length).equals(target);
-  let timer: Timer | null = setInterval(() => {
+  const poll = (): void => {
     const sample = isOwn ? CANNOT_ASK : resultOf(fd);
     if (sample === null) return;
     end();
     done(port === null && sample.miss?.code === "refused" ? {} : sample);
-  }, POLL_MS);
-  const end = (): void => {
-    if (timer === null) return;
-    clearInterval(timer);
-    timer = null;
-    closeSync(fd);
   };
+  const end = (): void => {
+    if (polls.delete(poll)) closeSync(fd);
+    if (polls.size === 0) clearInterval(timer);
+  };
+  if (polls.size === 0) timer = setInterval(pollAll, POLL_MS);
+  polls.add(poll);
   return end;
+}
+
+function pollAll(): void {
+  for (const poll of [...polls]) if (polls.has(poll)) poll();
 }
 
 /** Null while the attempt is open. */

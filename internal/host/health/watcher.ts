@@ -24,6 +24,7 @@ export class HealthWatcher {
   readonly #listeners = new Listeners();
   readonly #vacancies: Vacancies;
   #timer: Timer | undefined;
+  #ticks = 0;
 
   constructor(tell: (id: number, report: Report) => void) {
     this.#tell = tell;
@@ -50,11 +51,11 @@ export class HealthWatcher {
     this.#watches.set(id, watch);
     this.#timer ??= setInterval(() => this.#tick(), TICK_MS);
     if (watch.kind === "reach") this.#samplers.get(id)?.retime(watch);
-    if (!this.#samplers.has(id))
-      this.#samplers.set(
-        id,
-        new Sampler(watch, this.#attemptOf(id), (report) => this.#tell(id, report)),
-      );
+    if (this.#samplers.has(id)) return;
+    // All addresses are tried in the same tick, which wakes the thread once instead of once for each.
+    const tick = watch.kind === "reach" ? this.#ticks : 0;
+    const tell = (report: Report): void => this.#tell(id, report);
+    this.#samplers.set(id, new Sampler(watch, this.#attemptOf(id), tell, tick));
   }
 
   close(): void {
@@ -64,6 +65,7 @@ export class HealthWatcher {
   }
 
   #tick(): void {
+    this.#ticks += 1;
     this.#listeners.tick();
     this.#networks.tick();
     for (const sampler of this.#samplers.values()) sampler.tick();

@@ -3,6 +3,7 @@
  * health.ts local [CHECK …]: both web examples on the cluster of `muster init`, each with a client. A client may be
  * without answers for only a few seconds longer than the fault itself lasts, and nobody may be fenced.
  */
+import type { Overview } from "../../../internal/reports/status/mod.ts";
 import { type Check, ensure, runChecks } from "../harness/checks.ts";
 import { install, lab, must, on, until } from "../harness/machines.ts";
 import { net } from "../harness/web-service/neighbour.ts";
@@ -128,6 +129,62 @@ function ofNetwork(name: string, address: string, setUp: () => void): Check {
       return outages.join(", ");
     },
   };
+}
+
+const UDP_ECHO = `import socket, sys
+server = socket.socket(type=socket.SOCK_DGRAM)
+server.bind((sys.argv[1], 7))
+while True: server.sendto(socket.gethostname().encode(), server.recvfrom(9)[1])`;
+
+/** A web service and one that has only UDP. Each node's firewall drops what the other nodes send to their addresses. */
+async function admitOnlyClients(): Promise<string> {
+  const [tcp, udp] = [`${NET}.0.103`, `${NET}.0.104`];
+  install(NODES, "/etc/echo.py", UDP_ECHO);
+  const unit = (name: string, command: string): void =>
+    install(NODES, `/etc/systemd/system/${name}.service`, `[Service]\nExecStart=${command}\n`);
+  unit("echo-udp", `python3 /etc/echo.py ${udp}`);
+  unit("walled", "haproxy -db -f /etc/walled.cfg");
+  install(NODES, "/etc/walled.cfg", proxyTo(8081));
+  everywhere(`systemctl daemon-reload
+    nft 'add table wall; add chain wall in { type filter hook input priority 0; }'
+    nft add rule wall in ip saddr ${NET}.0.11-${NET}.0.13 ip daddr ${tcp}-${udp} iifname != lo drop`);
+  for (const words of [
+    `walled address=${tcp} check=http://localhost:8081/`,
+    `echo-udp address=${udp}`,
+  ])
+    must(
+      "node1",
+      `muster example service unit=${words} >/root/s.yaml && muster apply /root/s.yaml --yes --wait=120`,
+    );
+  await Bun.sleep(15_000);
+  const ensureOneNotice = (): void => {
+    const { findings } = JSON.parse(must("node1", "muster status --json")) as Overview;
+    const found = findings.filter(({ id }) => id.startsWith("address-"));
+    const seen = found.map(
+      ({ id, severity, resources }) => `${id} ${severity} ${resources.length}`,
+    );
+    ensure(seen.join() === "address-unproven notice 2", `findings: ${seen}`);
+  };
+  ensureOneNotice();
+  using client = new Client(tcp, 8081);
+  await client.served(30);
+  const moves = (
+    [
+      ["walled", tcp],
+      ["echo-udp", udp],
+    ] as const
+  ).map(([service, address]) => {
+    const [target, sinceS] = [NODES.find((node) => node !== holder(address)), nowS()];
+    must("node1", `muster move ${service} ${target} --yes`);
+    ensure(holder(address) === target, `${service} is not on ${target}`);
+    return `${service} moves in ${(nowS() - sinceS).toFixed(1)} s`;
+  });
+  await client.served(10);
+  net(`python3 -c 'import socket; client = socket.socket(type=socket.SOCK_DGRAM); client.settimeout(3)
+client.sendto(b"?", ("${udp}", 7)); assert client.recv(99) == b"${holder(udp)}"'`);
+  await Bun.sleep(15_000);
+  ensureOneNotice();
+  return `one notice, and exit code 0; ${moves.join(", ")}`;
 }
 
 /** In percent of a core, for these daemons of a node. */
@@ -271,6 +328,7 @@ await runChecks({ nodes: 3, bare: true, root: rootWithKeepalived, prepare }, [
       ensureFinding("health-check-fails:leader", 2);
     },
   },
+  { name: "only-clients", spoils: true, run: admitOnlyClients },
   {
     name: "address-cost",
     spoils: true,
