@@ -6,6 +6,7 @@ import { INFINITY_SCORE } from "../../../foundations/base/mod.ts";
 import {
   AVOID_MARK,
   avoidAttribute,
+  parseCheckAttribute,
   reportAttribute,
   UNCHECKED_ATTRIBUTE,
 } from "../../../foundations/cib/mod.ts";
@@ -88,6 +89,24 @@ function runsOn(resource: Resource, node: Node): boolean {
   return node.active.some((each) => each.top() === resource.top());
 }
 
+/**
+ * A member that has lost a network may have lost its remote nodes with it, which would get them fenced. Their connections
+ * leave it before that, and the services there notice nothing.
+ */
+function* connectionAvoidances({ nodes }: WorkingSet): Generator<Avoidance> {
+  const connections = nodes.flatMap((each) => (each.isBareRemote && each.connection) || []);
+  const movable = connections.filter(({ managed, allowMigrate }) => managed && allowMigrate);
+  if (movable.length === 0) return;
+  for (const node of nodes.filter(({ available, isRemote }) => available && !isRemote)) {
+    const marks = [...node.attributes.keys()].flatMap((name) => parseCheckAttribute(name) ?? []);
+    const lost = marks.find(({ kind, isReport }) => kind === "network" && !isReport);
+    if (lost === undefined) continue;
+    const place = { node: node.name, cause: "network", count: 0, lastFailure: 0 } as const;
+    for (const each of movable)
+      yield { ...place, resource: each.id, address: lost.resource, isThere: runsOn(each, node) };
+  }
+}
+
 function* avoidancesOf(ws: WorkingSet, resource: Resource, node: Node): Generator<Avoidance> {
   const { count, lastFailure } = failCount(ws, node, resource, { effective: true }, null);
   const isThere = runsOn(resource, node);
@@ -120,6 +139,7 @@ function wantedAvoidances(ws: WorkingSet): Avoidance[] {
   const nodes = ws.nodes.filter(({ available }) => available);
   return [...new Map(resources.map((each) => [each.probedId, each])).values()]
     .flatMap((resource) => nodes.flatMap((node) => [...avoidancesOf(ws, resource, node)]))
+    .concat([...connectionAvoidances(ws)])
     .sort(
       (a, b) =>
         CAUSES.indexOf(a.cause) - CAUSES.indexOf(b.cause) ||
@@ -162,12 +182,12 @@ function placedIn(ws: WorkingSet): Set<string> {
 }
 
 export function applyAvoidances(ws: WorkingSet): void {
-  for (const { resource: id, node, cause, count } of ws.concessions.avoided) {
+  for (const { resource: id, node, cause, count, address } of ws.concessions.avoided) {
     const resource = ws.resourcesById.get(id)!;
     const reason = {
       kind: "avoided",
       cause,
-      resource: resource.configId,
+      resource: address ?? resource.configId,
       failCount: count,
     } as const;
     for (const each of leaving(resource, cause))

@@ -15,6 +15,8 @@ export interface Avoidance {
   resource: string;
   node: string;
   cause: "network" | "service" | "unchecked" | "start" | "failures";
+  /** For a remote node's connection: the address whose network is lost. */
+  address?: string;
   /** The resource's fail count there, and when it last failed. */
   count: number;
   lastFailure: number;

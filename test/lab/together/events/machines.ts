@@ -151,9 +151,7 @@ export const MACHINE_EVENTS: Event[] = [
   },
   {
     name: "cut-clients",
-    targets: ["web", "primary", "standby"],
-    // By L33, a connection host that loses this network gets its remote nodes fenced.
-    fits: ({ remotes }) => remotes === undefined,
+    targets: ["web", "primary", "standby", "host"],
     outageS: MOVE_S + 10,
     begin: byLab("cut", "0"),
     end: byLab("heal", "0"),
