@@ -150,11 +150,11 @@ async function admitOnlyClients(): Promise<string> {
     nft add rule wall in ip saddr ${NET}.0.11-${NET}.0.13 ip daddr ${tcp}-${udp} iifname != lo drop`);
   for (const words of [
     `walled address=${tcp} check=http://localhost:8081/`,
-    `echo-udp address=${udp}`,
+    `echo-udp address=${udp} address-first=yes`,
   ])
     must(
       "node1",
-      `muster example service unit=${words} >/root/s.yaml && muster apply /root/s.yaml --yes --wait=120`,
+      `muster example service unit=${words} data=none >/root/s.yaml && muster apply /root/s.yaml --yes --wait=120`,
     );
   await Bun.sleep(15_000);
   const ensureOneNotice = (): void => {
