@@ -11,6 +11,7 @@ import { join } from "node:path";
 import { Cluster } from "../harness/cluster.ts";
 import { distFolder } from "../harness/debian-root.ts";
 import { SeededRandom } from "../simulator/world/random.ts";
+import { median } from "./median.ts";
 
 const MINUTES = Number(process.argv[2] ?? 60);
 const WINDOW_MINUTES = 5;
@@ -71,11 +72,14 @@ const FAULTS: ((node: string) => Promise<unknown> | unknown)[] = [
 /** In MB. Only `own`, without the executable's pages, tells of growth: the kernel unmaps those at times. */
 type Size = { resident: number; own: number };
 
-/** The median of the five samples that begin at an index. */
-const median = (samples: Size[], from: number): Size =>
-  samples.slice(from, from + WINDOW_MINUTES).toSorted((a, b) => a.own - b.own)[
-    WINDOW_MINUTES >> 1
-  ]!;
+/** The medians of the five samples that begin at an index. */
+function sizeFrom(samples: Size[], from: number): Size {
+  const window = samples.slice(from, from + WINDOW_MINUTES);
+  return {
+    resident: median(window.map(({ resident }) => resident)),
+    own: median(window.map(({ own }) => own)),
+  };
+}
 
 function sizeOf(pid: number): Size {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
@@ -138,8 +142,8 @@ console.log(
   "\n| ring | in the first five minutes | most growth since | share |\n|---|---|---|---|",
 );
 for (const { node, samples } of rings) {
-  const settled = median(samples, 0);
-  const later = samples.slice(WINDOW_MINUTES).map((_, at) => median(samples, at + 1).own);
+  const settled = sizeFrom(samples, 0);
+  const later = samples.slice(WINDOW_MINUTES).map((_, at) => sizeFrom(samples, at + 1).own);
   const mostGrowth = Math.max(...later) - settled.own;
   const share = mostGrowth / settled.resident;
   const figures = [settled.resident, mostGrowth].map((size) => `${size.toFixed(1)} MB`);

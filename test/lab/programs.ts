@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
+  ARM_LIBC,
   debIn,
   FIRST_SEED,
   LAST_DEB,
@@ -65,7 +66,7 @@ const onPlatform =
     `MUSTER_DIST=${PACKAGED} ${program} ${words}`;
 
 const armLibrary: Need = () =>
-  existsSync("/usr/aarch64-linux-gnu") ? null : "the package libc6-arm64-cross must be installed";
+  existsSync(ARM_LIBC) ? null : "the package libc6-arm64-cross must be installed";
 
 export const PROGRAMS: Program[] = [
   {

@@ -32,11 +32,15 @@ function takeDown(id: string): void {
 }
 
 /** `timeout` gives the command a process group. Each step has a lab of its own. */
-async function succeeds({ name, command }: Step, folder: string, log: string): Promise<boolean> {
+async function succeeds(
+  { name, command, env }: Step,
+  folder: string,
+  log: string,
+): Promise<boolean> {
   const id = name.replaceAll(".", "");
   const step = Bun.spawn(
     ["timeout", STEP_LIMIT, "bash", "-ec", `exec >"$0" 2>&1; ${command}`, log],
-    { env: { ...process.env, STEP_FOLDER: folder, LAB_ID: id } },
+    { env: { ...process.env, ...env, STEP_FOLDER: folder, LAB_ID: id } },
   );
   running.set(step, id);
   const code = await step.exited;

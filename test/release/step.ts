@@ -7,6 +7,7 @@ export type Need = () => string | null;
 export interface Step {
   name: string;
   command: string;
+  env?: Record<string, string>;
   needs?: Need[];
   /** Data that are not in the repository. Without them the step is not run, and fails nothing. */
   outsideData?: Need;
@@ -16,6 +17,9 @@ export interface Step {
 
 const ORIGINALS =
   "pacemaker pacemaker-cli-utils corosync pcs crmsh resource-agents pacemaker-resource-agents fence-agents booth-pacemaker";
+
+/** Where the package libc6-arm64-cross has its files. */
+export const ARM_LIBC = "/usr/aarch64-linux-gnu";
 
 export const programs = (...names: string[]): Need[] =>
   names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
@@ -32,7 +36,7 @@ export const FIRST_SEED = "$FIRST_SEED";
 
 export const withSeedsOf = (commit: string, step: Step): Step => ({
   ...step,
-  command: `FIRST_SEED=${Number.parseInt(commit.slice(0, 7), 16)}; ${step.command}`,
+  env: { FIRST_SEED: `${Number.parseInt(commit.slice(0, 7), 16)}` },
 });
 
 /** The folder dist of a release, which is built at its first use. */

@@ -83,6 +83,6 @@ async function offer(
     if (why === null) continue;
     warn(`${why}; correct that, and run 'muster sync ${service.name}'`);
     await copier.putBack(node);
-    return;
+    return copier.giveUp();
   }
 }

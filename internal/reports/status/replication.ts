@@ -210,10 +210,10 @@ function toPromote(subject: string, { node, hindrance }: Replica, facts: Facts):
  */
 function toBootstrap(subject: string, { hindrance }: Replica, { nodes: all }: Facts): Finding[] {
   const nodes = hindrance?.needed ?? [];
-  const there = all.filter(({ state }) => state === "online" || state === "joining");
+  const there = all.filter(isThere);
   const mayReturn = nodes.filter((node) => all.some(({ name }) => name === node));
   const forced = forcedBootstrap(subject, there, mayReturn);
-  if (!forced || nodes.length === 0 || there.some(({ name }) => nodes.includes(name))) return [];
+  if (!forced || !areAllAway(nodes, all)) return [];
   const values = { ...forced, subject, nodes: nameList(nodes) };
   const words = worded(say("bootstrap-waits.text", values), say("bootstrap-waits.next", values));
   return [{ ...finding("promotion-waits", subject), ...words, nodes }];
@@ -222,9 +222,7 @@ function toBootstrap(subject: string, { hindrance }: Replica, { nodes: all }: Fa
 /** Redis's agent waits for the node that a property names, so the last resort is to name another. */
 function toSucceed(subject: string, { node, hindrance }: Replica, facts: Facts): Finding[] {
   const needed = hindrance?.needed ?? [];
-  const isThere = ({ name, state }: Facts["nodes"][number]): boolean =>
-    needed.includes(name) && (state === "online" || state === "joining");
-  if (needed.length === 0 || facts.nodes.some(isThere)) return [];
+  if (!areAllAway(needed, facts.nodes)) return [];
   const orderFor = (successor: string): string =>
     shell`crm_attribute --set-name redis_replication --name ${`${subject}_REPL_INFO`} --update ${successor}`;
   const text = say("promotion-waits.needed", { subject, needed: anyOf(needed) });
@@ -237,6 +235,14 @@ function toSucceed(subject: string, { node, hindrance }: Replica, facts: Facts):
   const lastResort = orderFor(node);
   const next = say("promotion-waits.succeed", { node, order: lastResort });
   return [{ ...found, ...worded(text, next), lastResort }];
+}
+
+function isThere({ state }: Facts["nodes"][number]): boolean {
+  return state === "online" || state === "joining";
+}
+
+function areAllAway(needed: string[], nodes: Facts["nodes"]): boolean {
+  return needed.length > 0 && !nodes.some((node) => isThere(node) && needed.includes(node.name));
 }
 
 function anyOf([first = "", ...rest]: string[]): Message {

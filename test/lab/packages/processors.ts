@@ -7,13 +7,13 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { distFolder } from "../../harness/debian-root.ts";
+import { ARM_LIBC } from "../../release/step.ts";
 import { choose, ensure } from "../harness/checks.ts";
 
 const NATIVE = join(distFolder(), "muster");
 const ARM = join(distFolder(), "arm64/muster");
 const QEMU_X86 = "/usr/bin/qemu-x86_64-static";
 const QEMU_ARM = "/usr/bin/qemu-aarch64-static";
-const ARM_LIBC = "/usr/aarch64-linux-gnu";
 const CASES = join(process.env["MUSTER_SHARED"] ?? "MUSTER_SHARED", "conformance/scheduler/xml");
 const scratch = mkdtempSync(join(tmpdir(), "muster-processors-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));

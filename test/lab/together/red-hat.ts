@@ -1,12 +1,10 @@
 /** What the services are on the cluster that imitates Red Hat. services/red-hat.sh makes its root. */
 import { LOCAL_FILE } from "./events/settings.ts";
-import type { Service } from "./services.ts";
+import { databaseIn, type Service } from "./services.ts";
 
 export const RED_HAT_PACKAGES = ["rpm", "firewalld"];
 
-const [PROGRAMS, DATA] = ["/usr/pgsql-17/bin", "/var/lib/pgsql/17/data"];
-const AS_POSTGRES = "cd /; setpriv --reuid postgres";
-const PSQL = `${AS_POSTGRES} psql -XqAtc`;
+const DATA = "/var/lib/pgsql/17/data";
 const MARIADB = "/etc/my.cnf.d/90-cluster.cnf";
 const HAPROXY = "/etc/haproxy/conf.d/web.cfg";
 
@@ -26,21 +24,16 @@ const DIFFERENCES: Record<string, (service: Service) => Partial<Service>> = {
       local: ["/etc/nginx/conf.d/shop.conf", `include ${LOCAL_FILE};`],
     },
   }),
-  database: () => ({
-    // The package creates no database.
-    prepare: (world, [first]) =>
-      world.must(
-        first!,
-        `${AS_POSTGRES} ${PROGRAMS}/initdb -D ${DATA} --auth-local peer
+  database: () =>
+    databaseIn({
+      data: DATA,
+      psql: "psql",
+      // The package creates no database.
+      start: `cd /; setpriv --reuid postgres /usr/pgsql-17/bin/initdb -D ${DATA} --auth-local peer
         echo 'host postgres app samenet trust' >>${DATA}/pg_hba.conf
-        systemctl start postgresql-17
-        ${PSQL} 'create user app; create table written (n int); grant all on written to app'
-        systemctl stop postgresql-17`,
-      ),
-    signal: (name) =>
-      `main=$(head -n 1 ${DATA}/postmaster.pid); kill -${name} $main $(pgrep -P $main)`,
-    stored: `${PSQL} 'select n from written'`,
-  }),
+        systemctl start postgresql-17`,
+      stop: "systemctl stop postgresql-17",
+    }),
 };
 
 export function onRedHat(service: Service): Service {

@@ -48,7 +48,6 @@ export const PACKAGES =
 const HAPROXY = "/etc/haproxy/haproxy.cfg";
 const MARIADB = "/etc/mysql/mariadb.conf.d/90-cluster.cnf";
 const SITE_DISK = "/dev/site";
-const PSQL = "cd /; setpriv --reuid postgres /usr/lib/postgresql/17/bin/psql -XqAtc";
 
 export const SERVICES: Service[] = [
   {
@@ -90,17 +89,13 @@ export const SERVICES: Service[] = [
     host: 102,
     port: 5432,
     everyS: 0.2,
-    prepare: (world, [first]) =>
-      world.must(
-        first!,
-        `pg_ctlcluster 17 main start
-        ${PSQL} 'create user app; create table written (n int); grant all on written to app'
-        pg_ctlcluster 17 main stop`,
-      ),
+    ...databaseIn({
+      data: "/var/lib/postgresql/17/main",
+      psql: "/usr/lib/postgresql/17/bin/psql",
+      start: "pg_ctlcluster 17 main start",
+      stop: "pg_ctlcluster 17 main stop",
+    }),
     restrict: banDatabase,
-    signal: (name) =>
-      `main=$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid); kill -${name} $main $(pgrep -P $main)`,
-    stored: `${PSQL} 'select n from written'`,
     secondWriter: writeOnOlderTimeline,
   },
   {
@@ -138,6 +133,21 @@ async function fillSiteDisk(world: World, [first]: string[]): Promise<void> {
     systemctl stop mariadb; install -d -o www-data /srv/shop/uploads
     mount ${SITE_DISK} /mnt; cp -a --parents /var/lib/mysql /srv/shop /mnt; umount /mnt`,
   );
+}
+
+/** What depends on a distribution's layout. `start` and `stop` are shell lines for the first server, outside the cluster. */
+export function databaseIn(
+  layout: Record<"data" | "psql" | "start" | "stop", string>,
+): Pick<Service, "prepare" | "signal" | "stored"> {
+  const query = `cd /; setpriv --reuid postgres ${layout.psql} -XqAtc`;
+  const tables = "create user app; create table written (n int); grant all on written to app";
+  return {
+    prepare: (world, [first]) =>
+      world.must(first!, [layout.start, `${query} '${tables}'`, layout.stop].join("\n")),
+    signal: (name) =>
+      `main=$(head -n 1 ${layout.data}/postmaster.pid); kill -${name} $main $(pgrep -P $main)`,
+    stored: `${query} 'select n from written'`,
+  };
 }
 
 function banDatabase(file: string, nodes: string[], others: string[]): string {
