@@ -128,6 +128,8 @@ export class ExecutorAdapter {
     for (const effect of this.#executor.step(event, now)) {
       effects.emit({ type: "from-executor", effect });
     }
+    if (event.type === "execute" && event.request.action === "migrate_to")
+      this.#parts.remotes.aboutToMigrate(event.request.resource);
   }
 
   translate(effect: ExecutorEffect): void {

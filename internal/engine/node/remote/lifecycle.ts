@@ -176,6 +176,11 @@ export class RemoteLifecycle {
     this.ping(link);
   }
 
+  /** The executor has cancelled them, and reads no result. */
+  endMonitors(link: RemoteLink): void {
+    this.#succeed(link, ({ operation }) => operation === "monitor");
+  }
+
   /** All that wait hear that there is no connection. */
   failWaiting(link: RemoteLink): void {
     for (const [run, { done }] of link.runs) {

@@ -257,6 +257,13 @@ export class RemoteLinks {
     return link?.phase === "lost" && !link.handedOver;
   }
 
+  /** A connection may leave because this node cannot reach its daemon, which waits only seconds for the next host. */
+  aboutToMigrate(resource: string): void {
+    const link = this.#links.get(resource);
+    if (link !== undefined && !isGuest(this.#options.cib(), resource))
+      this.#lifecycle.endMonitors(link);
+  }
+
   operate(effect: RemoteEffect): void {
     if (STARTS.has(effect.operation)) this.#own.add(effect.resource);
     this.#agent.operate(effect);

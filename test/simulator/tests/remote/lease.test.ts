@@ -58,18 +58,24 @@ test.each([2, 3] as const)("it outlives its host's power loss, among %d nodes", 
   expect(cluster.log.slice(from).filter((line) => line.includes("stop app"))).toEqual([]);
 });
 
-test("its connection leaves a member that has lost the clients' network", () => {
-  const meta = pairs("meta_attributes", "follows", { "follow-network": "true" });
-  const ip = pairs("instance_attributes", "ip", { ip: "192.0.2.80" });
-  const address = `<primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">${ip}${meta}</primitive>`;
-  const { cluster, home, network, remote } = leasedSite({ resources: address });
-  const from = cluster.log.length;
-  cluster.world.clients.unplugged.add("node1");
-  network.cut("node1", ["replication"]);
-  cluster.run(90_000);
-  expect([remote.resets, home(), cluster.world.violations]).toEqual([0, "far1", []]);
-  expect(cluster.log.slice(from).filter((line) => line.includes("stop app"))).toEqual([]);
-});
+// In one of these, a monitor of the connection is waiting for its answer when the loss is noticed.
+test.each([0, 3_500, 7_000])(
+  "its connection leaves a member that has lost a network (%d)",
+  (ms) => {
+    const meta = pairs("meta_attributes", "follows", { "follow-network": "true" });
+    const ip = pairs("instance_attributes", "ip", { ip: "192.0.2.80" });
+    const address = `<primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">${ip}${meta}</primitive>`;
+    const { cluster, home, network, remote } = leasedSite({ resources: address });
+    const from = cluster.log.length;
+    cluster.run(ms);
+    network.cut("node1", ["replication"]);
+    cluster.run(3_000);
+    cluster.world.clients.unplugged.add("node1");
+    cluster.run(40_000);
+    expect([remote.resets, home(), cluster.world.violations]).toEqual([0, "far1", []]);
+    expect(cluster.log.slice(from).filter((line) => line.includes("stop app"))).toEqual([]);
+  },
+);
 
 test("step 4: it is reset no later than its host would be", () => {
   const { cluster, network, remote } = leasedSite(HELD);
