@@ -159,10 +159,8 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
   if (timeline.outages.length > 0) {
     // An outage that is listed can have begun before the period.
     const fromMs = Math.min(...timeline.outages.map(({ atMs }) => atMs)) - 60_000;
-    const record = new RecordedOutages(
-      await recordInPassing({ fromMs, toMs: nowMs }, nowMs),
-      own.cib,
-    );
+    const { lanes } = await recordInPassing({ fromMs, toMs: nowMs }, nowMs);
+    const record = new RecordedOutages(lanes, own.cib);
     for (const outage of timeline.outages) outage.services = record.ofServices(outage.absences);
   }
   if (json) return printJson(timeline);

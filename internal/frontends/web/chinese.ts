@@ -187,6 +187,8 @@ export const CHINESE = {
   "Last hour": "最近一小时",
   "Last day": "最近一天",
   "Last 24 hours": "最近 24 小时",
+  "No answer from {0}, so outages may be missing or too short.":
+    "{0} 没有应答，因此中断可能有遗漏或偏短。",
   "Last week": "最近一周",
   Outages: "服务中断",
   "Events, newest first": "事件（最新在前）",

@@ -106,7 +106,10 @@ function findingLines(found: Finding): Cell[][] {
   ];
 }
 
-function recentLines({ recent = [] }: Overview, { rows, localOffset }: Screen): Cell[][] {
+function recentLines(
+  { recent = [], recentLacks }: Overview,
+  { rows, localOffset }: Screen,
+): Cell[][] {
   if (recent.length === 0) return [];
   const count = recent.length === 1 ? "1 incident" : `${recent.length} incidents`;
   const shown = recent.slice(0, Math.min(MOST_INCIDENTS, Math.max(1, rows / 16)));
@@ -122,6 +125,10 @@ function recentLines({ recent = [] }: Overview, { rows, localOffset }: Screen): 
       `         ${downtimes.join("; ") || (wasOut ? "this node was out; the others know of any outage" : "no service was down")}`,
     ];
   });
+  if (recentLacks)
+    lines.push(
+      `  No answer from ${recentLacks.join(", ")}, so outages may be missing or too short.`,
+    );
   return [
     [
       { text: `Last 24 hours: ${count}`, tone: "warning" },

@@ -23,7 +23,7 @@ const ANSWERS = "answers";
 const LATEST = "latest";
 
 /** What the nodes have last told the status. It is never added to the months, since its last minutes may be revised. */
-const Answers = z.object({ atMs: z.number(), areAll: z.boolean(), lanes: z.string() });
+const Answers = z.object({ atMs: z.number(), unanswered: z.array(z.string()), lanes: z.string() });
 type Answers = z.infer<typeof Answers>;
 
 /** What this node has seen and not stored yet, and the state of its events at that time. */

@@ -23,35 +23,48 @@ const RETRY_MS = 10_000;
 /** Within two rounds of upkeep, the files of every node have what any node has seen. */
 const UNSHARED_MS = 2_100_000;
 
+interface Told {
+  lanes: Lanes;
+  /** The nodes that have not answered in time. One of them may know that an outage was longer. */
+  unanswered: string[];
+}
+
 /**
  * With `changedMs`, the present nodes are asked, unless they have answered since then, or the files must have it all.
  * The result is empty if the caller may not read the record.
  */
-export async function recordInPassing(period: Period, changedMs: number | null): Promise<Lanes> {
-  const lanes = await unlessDenied(async () => [
-    lanesIn(readMonths(period).values()),
-    await latestOfAll(changedMs),
-  ]);
-  return clip(settled(merge(lanes ?? [])), period);
+export async function recordInPassing(period: Period, changedMs: number | null): Promise<Told> {
+  const told = await unlessDenied(async () => {
+    const stored = lanesIn(readMonths(period).values());
+    const { lanes, unanswered } = await latestOfAll(changedMs);
+    return { lanes: clip(settled(merge([stored, lanes])), period), unanswered };
+  });
+  return told ?? { lanes: new Map(), unanswered: [] };
 }
 
-async function latestOfAll(changedMs: number | null): Promise<Lanes> {
+async function latestOfAll(changedMs: number | null): Promise<Told> {
   const nowMs = Date.now();
   const isNew = (ms: number): boolean => nowMs - UNSHARED_MS < ms && ms <= nowMs;
   const last = readAnswers();
   const kept = last && isNew(last.atMs) ? last : null;
   const isCurrent =
-    kept !== null && kept.atMs > (changedMs ?? 0) && (kept.areAll || nowMs - kept.atMs < RETRY_MS);
+    kept !== null &&
+    kept.atMs > (changedMs ?? 0) &&
+    (kept.unanswered.length === 0 || nowMs - kept.atMs < RETRY_MS);
   if (isCurrent || changedMs === null || !isNew(changedMs))
-    return parseLanes(kept?.lanes ?? "") ?? new Map();
+    return {
+      lanes: parseLanes(kept?.lanes ?? "") ?? new Map(),
+      unanswered: kept?.unanswered ?? [],
+    };
   const period = { fromMs: rounded(nowMs - 86_400_000), toMs: rounded(nowMs) };
-  const [{ lanes: others, unanswered }, own] = await Promise.all([
+  const [others, own] = await Promise.all([
     askOthers(period, { withLatest: true, mayEndEarly: true }, await otherMembers(PEER_MS, true)),
     latestSinceLastEvent(),
   ]);
-  const lanes = clip(merge([lanesIn([own]), others]), period);
-  keepAnswers({ atMs: nowMs, areAll: unanswered.length === 0, lanes: printLanes(lanes) });
-  return lanes;
+  const lanes = clip(merge([lanesIn([own]), others.lanes]), period);
+  const unanswered = others.unanswered.map(({ node }) => node);
+  keepAnswers({ atMs: nowMs, unanswered, lanes: printLanes(lanes) });
+  return { lanes, unanswered };
 }
 
 async function unlessDenied<T>(work: () => Promise<T>): Promise<T | null> {

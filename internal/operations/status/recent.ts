@@ -13,15 +13,17 @@ const MOST_ABSENCES = 50;
 /** Reading the logs takes time, so it waits until a failover has come to rest. */
 const SETTLED_MS = 1_500;
 const REREAD_MS = 600_000;
+/** The same, while a node has not told what it has seen. */
+const REASK_MS = 60_000;
 
-interface Past {
-  recent: Overview["recent"];
+interface Past extends Pick<Overview, "recent" | "recentLacks"> {
   /** The record of the last days, with what the other nodes have seen of late. */
   shared?: Lanes;
 }
 
 export async function withRecent(overview: Overview): Promise<Overview> {
-  return { ...overview, recent: (await readPast(overview, 1)).recent };
+  const { shared: _, ...past } = await readPast(overview, 1);
+  return { ...overview, ...past };
 }
 
 async function readPast(overview: Overview, days: number): Promise<Past> {
@@ -45,7 +47,8 @@ async function readPast(overview: Overview, days: number): Promise<Past> {
   const changedMs = isAtRest(overview) ? Math.max(lastMs, metMs) : null;
   const { recordInPassing } = await import("../availability/mod.ts");
   const { RecordedOutages } = await import("../../reports/availability/mod.ts");
-  const lanes = await recordInPassing({ fromMs: nowMs - days * DAY_MS, toMs: nowMs }, changedMs);
+  const period = { fromMs: nowMs - days * DAY_MS, toMs: nowMs };
+  const { lanes, unanswered } = await recordInPassing(period, changedMs);
   const recent = new RecordedOutages(lanes, logged.part.cib)
     .complete(own, sinceMs)
     .slice(-MOST_INCIDENTS)
@@ -55,7 +58,7 @@ async function readPast(overview: Overview, days: number): Promise<Past> {
       absences: absences.slice(0, MOST_ABSENCES),
       services: services.slice(0, MOST_ABSENCES),
     }));
-  return { recent, shared: lanes };
+  return { recent, ...(unanswered.length > 0 && { recentLacks: unanswered }), shared: lanes };
 }
 
 /** During a failover, the status waits for no other node. */
@@ -87,7 +90,7 @@ async function readDays(overview: Overview, shared?: Lanes): Promise<Overview["d
 
 /** {@link withRecent} for a series of overviews, with each service's last days. It reads the logs again only after a change. */
 export function followRecent(): (overview: Overview) => Promise<Overview> {
-  let past: Pick<Overview, "recent" | "days"> = {};
+  let past: Pick<Overview, "recent" | "recentLacks" | "days"> = {};
   let seen = { state: "", atMs: 0 };
   let read: typeof seen | null = null;
   return async (overview) => {
@@ -95,11 +98,11 @@ export function followRecent(): (overview: Overview) => Promise<Overview> {
     if (now.state !== seen.state) seen = now;
     const isDue =
       read === null ||
-      now.atMs - read.atMs > REREAD_MS ||
+      now.atMs - read.atMs > (past.recentLacks ? REASK_MS : REREAD_MS) ||
       (seen.atMs > read.atMs && now.atMs - seen.atMs > SETTLED_MS);
     if (isDue) {
-      const { recent, shared } = await readPast(overview, DAYS);
-      past = { recent, days: await readDays(overview, shared) };
+      const { shared, ...recent } = await readPast(overview, DAYS);
+      past = { ...recent, days: await readDays(overview, shared) };
       read = now;
     }
     return { ...overview, ...past };

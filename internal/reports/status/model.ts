@@ -557,6 +557,11 @@ export const Overview = z
       .array(Incident)
       .optional()
       .describe("The last 24 hours, newest first; absent if the caller may not read the logs"),
+    recentLacks: names
+      .optional()
+      .describe(
+        "The nodes that have not answered in time, so that `recent` may lack what they saw",
+      ),
     days: z
       .record(
         z.string(),

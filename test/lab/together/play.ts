@@ -10,7 +10,7 @@ import { allowedS, type Checked, mayBeReset, UNHARMED_S } from "./judge/expectat
 import { type Advice, outagesOf, type Span, type Story } from "./judge/story.ts";
 import type { Sequence } from "./sequences.ts";
 import type { Service } from "./services.ts";
-import { targetOf } from "./targets.ts";
+import { placeOf, targetOf } from "./targets.ts";
 import type { Watch } from "./watch.ts";
 import { makeWhole } from "./whole.ts";
 import { nowS, sleepS, type World, within } from "./world.ts";
@@ -23,6 +23,10 @@ const ECHO_S = 12;
 const QUIET_S = 60;
 /** After the repair of overlapping events, a service is due within this time. */
 const REPAIRED_S = 90;
+/** After this time, the status asks a node again that has not answered. */
+const REASKS_S = 10;
+/** L141: a remote node that is out of reach serves until it has stopped its services. */
+const REMOTE_SERVES_S = 15;
 
 export class Play {
   readonly #world: World;
@@ -75,6 +79,9 @@ export class Play {
     const period = { fromS, toS: Math.floor(nowS()) };
     const { isAlone } = world;
     const isDueAtOnce = isAlone && !happenings[0]?.event.stopsServices;
+    const wasOnRemote = (service: Service): boolean =>
+      happenings.some(({ event }) => event.harm === "breaks" || event.harm === "isolates") &&
+      world.cluster.remotes?.includes(placeOf(service, before) ?? "") === true;
     const services = world.services.map(async (service) => ({
       name: service.name,
       id: service.id,
@@ -85,7 +92,10 @@ export class Play {
         0,
         ...happenings.map(({ event }) => event.uncountedS?.[service.name] ?? 0),
       ),
-      overcountedS: Math.max(0, ...happenings.map(({ event }) => event.overcountedS ?? 0)),
+      overcountedS: Math.max(
+        wasOnRemote(service) ? REMOTE_SERVES_S : 0,
+        ...happenings.map(({ event }) => event.overcountedS ?? 0),
+      ),
       secondWriter: service.secondWriter?.(answersOf(service).filter(({ atS }) => atS > fromS)),
       lostWrites: await this.#lostWrites(service),
     }));
@@ -201,7 +211,12 @@ export class Play {
     const line = `muster availability --from ${iso(fromS)} --to ${iso(toS)}`;
     const reports = world.cluster.members.map(async (node) => {
       const availability = (await world.ask<Availability>(node, line))?.json;
-      const status = await world.status(node);
+      let status = await world.status(node);
+      // A status that says that it lacks another node's account gets the time to ask again.
+      for (let tries = 0; status?.recentLacks && tries < 3; tries++) {
+        await sleepS(REASKS_S);
+        status = await world.status(node);
+      }
       return availability?.services && status ? [{ node, availability, status }] : [];
     });
     return (await Promise.all(reports)).flat();

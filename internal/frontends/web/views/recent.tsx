@@ -26,6 +26,14 @@ export const Recent: FC<{ overview: Overview }> = ({ overview, overview: { recen
           </li>
         ))}
       </ol>
+      {overview.recentLacks && (
+        <p class="faint">
+          {t(
+            "No answer from {0}, so outages may be missing or too short.",
+            overview.recentLacks.join(", "),
+          )}
+        </p>
+      )}
       <a href="/ui/timeline">
         {recent.length > MOST_INCIDENTS
           ? t("{0} more", recent.length - MOST_INCIDENTS)
