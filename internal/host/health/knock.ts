@@ -75,7 +75,7 @@ export function knock(ip: string, port: number | null, done: (sample: Sample) =>
 }
 
 function pollAll(): void {
-  for (const poll of [...polls]) if (polls.has(poll)) poll();
+  for (const poll of polls) poll();
 }
 
 /** Null while the attempt is open. */
