@@ -85,6 +85,12 @@ function guidesAddress(resource: Resource): boolean {
   return meta.has("follow-check") || (meta.has("health-check") && resource.top().isClone);
 }
 
+/** An early address starts on a remote node only after its probes, which follow the fencing of its lost connection host. */
+function wouldWaitForFencing(resource: Resource, { connection }: Node): boolean {
+  const hasLostHost = connection?.activeOn.some(({ unclean }) => unclean) === true;
+  return hasLostHost && !resource.needsFencing && !resource.top().isClone;
+}
+
 function runsOn(resource: Resource, node: Node): boolean {
   return node.active.some((each) => each.top() === resource.top());
 }
@@ -117,7 +123,8 @@ function* avoidancesOf(ws: WorkingSet, resource: Resource, node: Node): Generato
   if (isAvoidedByCheck(ws, resource, node, holds))
     yield { ...place, cause: "service", isThere: holds };
   // What is there already stays: an upgrade, or a move of the connection, must not interrupt it.
-  if (node.attributes.has(UNCHECKED_ATTRIBUTE) && guidesAddress(resource) && !holds)
+  const isUnchecked = node.attributes.has(UNCHECKED_ATTRIBUTE) && guidesAddress(resource) && !holds;
+  if (isUnchecked || (!isThere && wouldWaitForFencing(resource, node)))
     yield { ...place, cause: "unchecked", count: 0, isThere: false };
   if (!keepsTrying(resource) || resource.failureIgnored || runsWellOn(resource, node)) return;
   const limits = [

@@ -84,3 +84,12 @@ test.each([false, true])(
     expect(cluster.world.runs("far1", "address")).toBe(!answers);
   },
 );
+
+test("an early address does not wait for a remote node whose connection host was lost with it", () => {
+  const { cluster, holder } = site("own", "node2");
+  expect(holder()).toBe("node2");
+  cluster.fencingMs = 60_000;
+  cluster.machine("node2").powerOff();
+  cluster.run(15_000);
+  expect(holder()).toMatch(/^node[13]$/);
+});
