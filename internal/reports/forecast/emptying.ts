@@ -16,7 +16,7 @@ import {
   schedule,
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
-import { historiesOf, isGuest, statesOf } from "../../foundations/cib/mod.ts";
+import { historiesOf, isGuest, promisedWatchdogs, statesOf } from "../../foundations/cib/mod.ts";
 import { type Message, nameList, say } from "../../foundations/messages/mod.ts";
 import type { Element } from "../../foundations/xml/mod.ts";
 import { timesTaken } from "./results.ts";
@@ -29,7 +29,7 @@ interface ResetCause {
 }
 
 export function hasLease({ attributes }: Node): boolean {
-  return attributes.has(LEASE_ATTRIBUTE);
+  return Number(attributes.get(LEASE_ATTRIBUTE)) > 0;
 }
 
 /** Of the watchdog's timeout, this much goes to its last feeding, the decision and the probes. */
@@ -60,8 +60,10 @@ export function resetCause(
 
 /** The same for a remote node with a watchdog, which stops its services one after the other. */
 function remoteCause(working: WorkingSet, node: Node, watchdogMs = Infinity): ResetCause | null {
-  if (!hasLease(node)) return { kind: "no-lease", resources: [] };
   const { cib, nowSeconds } = working;
+  // A host that has made the promise also announces the lease, but not while the node joins or leaves.
+  const isUntold = !node.attributes.has(LEASE_ATTRIBUTE) && promisedWatchdogs(cib).has(node.name);
+  if (!hasLease(node) && !isUntold) return { kind: "no-lease", resources: [] };
   const obstacle = emptyingObstacle({ cib, nowMs: 1000 * nowSeconds }, node.name);
   if (obstacle !== null) return obstacle;
   const times = timesTaken(cib);

@@ -271,11 +271,14 @@ function hostOf(node: Node): Node {
   return (node.isBundle && node.connection?.launcher?.activeOn[0]) || node;
 }
 
-/** With quorum, another member takes over from a lost connection host within seconds. Without it, nothing tells of the remote node. */
+/**
+ * With quorum, another member takes over from a lost connection host at once. Nothing tells of the remote node without
+ * quorum, or while it does not answer the new host.
+ */
 function isOutOfSight({ haveQuorum }: WorkingSet, { connection }: Node): boolean {
-  return (
-    !haveQuorum && connection?.activeOn.some(({ online, unclean }) => unclean || !online) === true
-  );
+  if (connection === null) return false;
+  const hasLostHost = connection.activeOn.some(({ online, unclean }) => unclean || !online);
+  return connection.startPending || (!haveQuorum && hasLostHost);
 }
 
 function stateOn(resource: Resource, node: Node): Instance["state"] {

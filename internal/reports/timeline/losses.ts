@@ -102,12 +102,24 @@ export function lossesOf(all: Line[]): Loss[] {
       known.fenced = true;
     else losses.push(absentSinceStart(line, node, all) ?? fencing(line, node, lines));
   }
-  return losses.map((loss) => ({
+  const told = losses.map((loss) => ({
     ...loss,
     reset: sbdCause(loss, all),
     remote: remotes.has(loss.node),
     services: lostWith(loss, lines),
   }));
+  return told.map((loss) => lostWithHost(loss, told, all) ?? loss);
+}
+
+/** Nobody sees a remote node fall silent together with its connection host. It is fenced when no new host reaches it. */
+function lostWithHost(loss: Loss, losses: Loss[], all: Line[]): Loss | null {
+  const { node, atMs, byFencing } = loss;
+  const host = losses.findLast((each) => each.atMs < atMs && each.services?.includes(node));
+  if (!byFencing || host === undefined) return null;
+  const since = all.filter((line) => line.atMs > host.atMs && line.atMs < atMs);
+  if (since.some((line) => startedResource(line) === node || fencedNode(line) === node))
+    return null;
+  return { ...loss, silentMs: host.silentMs, message: say("silent", { node }), remote: true };
 }
 
 function lostWith(loss: Loss, lines: Line[]): string[] {

@@ -2,6 +2,7 @@ import {
   connectsToRemote,
   isGuest,
   namesOf,
+  promisedWatchdogs,
   type RuleInput,
 } from "../../../foundations/cib/mod.ts";
 import type { Element } from "../../../foundations/xml/mod.ts";
@@ -49,14 +50,19 @@ export class AbsentNodes {
     this.#output = output;
   }
 
-  /** How long and how often a start tries. Services wait for it, so it is brief for a node that is down. */
+  /**
+   * How long and how often a start tries. Services wait for it, so it is brief for a node that is down. One with a
+   * watchdog gets the time of its promise: by then it has stopped its services or has been reset, so waiting saves nothing.
+   */
   patience(name: string, timeoutMs: number, onFail = "restart"): { ms: number; attempts: number } {
     const cib = this.#options.cib();
-    const absent = isKnownDown(findNodeState(cib, name)) && this.#isKnockedAt(name);
     // Its failure must harm nobody else.
-    const brief = absent && onFail.toLowerCase() === "restart" && !isColocated(cib, name);
-    if (!brief) return { ms: timeoutMs, attempts: Infinity };
-    return { ms: Math.min(timeoutMs, BRIEF_START_MS), attempts: BRIEF_ATTEMPTS };
+    if (!this.#isKnockedAt(name) || onFail.toLowerCase() !== "restart" || isColocated(cib, name))
+      return { ms: timeoutMs, attempts: Infinity };
+    if (isKnownDown(findNodeState(cib, name)))
+      return { ms: Math.min(timeoutMs, BRIEF_START_MS), attempts: BRIEF_ATTEMPTS };
+    const promisedMs = promisedWatchdogs(cib).get(name) || Infinity;
+    return { ms: Math.min(timeoutMs, promisedMs), attempts: Infinity };
   }
 
   /** A try to connect has failed. */

@@ -84,7 +84,7 @@ export class RemoteLeases {
     if (now.monotonicMs - granted.announcedMs > ANNOUNCE_MS) {
       granted.announcedMs = now.monotonicMs;
       this.#announce(node, PROOF_ATTRIBUTE, watchdog.proof);
-      this.#announce(node, LEASE_ATTRIBUTE, isLong ? Math.min(lease.lengthMs, mostMs) : undefined);
+      this.#announce(node, LEASE_ATTRIBUTE, isLong ? Math.min(lease.lengthMs, mostMs) : 0);
     }
     if (!isLong || !this.#mayEmpty(node, granted)) return { forMs };
     const isProbed = this.#idleMs > granted.connectedMs + RECORDED_MS;

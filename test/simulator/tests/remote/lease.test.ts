@@ -1,6 +1,7 @@
 /** Steps 4 to 6 of "The remote node" in internal/safety.md. */
 import { expect, test } from "bun:test";
 import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
+import { switchRestartResets } from "../../../../internal/reports/forecast/mod.ts";
 import { factsOf } from "../../../../internal/reports/status/mod.ts";
 import { INIT_WATCHDOG_MS } from "../../world/watchdogs/init.ts";
 import { pairs, service } from "../clusters.ts";
@@ -144,4 +145,35 @@ test("a connection that moves is no outage", () => {
   });
   expect(seconds.flat()).toEqual([]);
   expect(incidents()[1]).toMatchObject([{ cause: expect.stringMatching(/^node1/), absences: [] }]);
+});
+
+test("it is lost together with its host, and the outage is shown and counted", () => {
+  const site = leasedSite();
+  const { cluster, incidents, remote } = site;
+  cluster.run(30_000);
+  remote.machine.powerOff();
+  cluster.machine("node1").powerOff();
+  cluster.run(12_000);
+  expect(isShownRunning(site)).toBe(false);
+  const downMs = 12_000 + msUntilMoved(site, "far1");
+  // The two fencings come one after the other.
+  expect(downMs).toBeLessThan(55_000);
+  cluster.run(30_000);
+  const absences = incidents()[1]!.flatMap((each) => each.absences);
+  const { fromMs, toMs } = absences.find(({ service }) => service === "app")!;
+  expect(Math.abs(toMs! - fromMs - downMs)).toBeLessThan(8_000);
+});
+
+test("the check does not blame the leases for a node whose host has yet to announce one", () => {
+  const { cibNow, cluster } = leasedSite();
+  const namedWith = (value: string | null): string[] => {
+    const cib = cibNow().clone();
+    const pairs = cib.byId("far1", "node_state")!.descendants("nvpair");
+    const lease = pairs.find((each) => each.get("name") === "#watchdog-lease")!;
+    if (value === null) lease.remove();
+    else lease.set("value", value);
+    const working = unpackStatus(cib, { nowMs: cluster.queue.nowMs });
+    return switchRestartResets(working).flatMap(({ nodes }) => nodes);
+  };
+  expect([namedWith(null), namedWith("0")]).toEqual([[], ["far1"]]);
 });
