@@ -123,7 +123,8 @@ function localText(ms: number): string {
 }
 
 function linesOf({ fromMs, toMs, services }: Availability): string[] {
-  if (services.length === 0) return ["There are no services."];
+  if (services.length === 0)
+    return ["No service is recorded here. Only cluster nodes keep the record."];
   const length = (ms: number, count = 0): string =>
     ms === 0 ? "-" : `${durationText(ms)}${count > 1 ? ` (${count} outages)` : ""}`;
   const rows = services.map(({ name, available, sinceMs, ...each }) => [

@@ -33,6 +33,8 @@ export async function readMembers(): Promise<Members> {
   const conf = settingsOf(file);
   const name = now.facts.seenFrom;
   const own = conf?.nodes.find((node) => node.name === name);
+  if (now.working.nodesByName.get(name)?.isRemote)
+    throw new UsageError(`${name} is a remote node; run this command on a cluster node`);
   if (!file || !conf || !own)
     throw new UsageError(
       `corosync.conf cannot be read, or does not name ${name}; see 'muster check'`,

@@ -24,7 +24,9 @@ export async function removeRemote(
   const skip = isOnline ? [] : ["--skip-offline"];
   const remove: Step = { words: ["cluster", "node", "remove-remote", name, ...skip] };
   const plan = [
-    `The services of ${name} move to other nodes. Its daemon and its SBD are turned off, and its key is deleted.`,
+    isOnline
+      ? `The services of ${name} move to other nodes. Its daemon and its SBD are turned off, and its key is deleted.`
+      : `${name} is offline, so it may keep its daemon, its SBD and the cluster's key.`,
     `  ${stepLine(remove)}`,
   ];
   const work = async (): Promise<string | null> => {
@@ -32,7 +34,9 @@ export async function removeRemote(
     const failure = await runSteps(env, [remove]);
     const left = failure === null && (await commandUnit(env.nodes, name, "disable", "sbd_remote"));
     if (left)
-      errOut(`Warning: ${printable(left)}. Run 'systemctl disable sbd_remote' on ${name}.\n`);
+      errOut(
+        `Warning: ${printable(left)}. When ${name} is on, run 'systemctl disable sbd_remote; pcs cluster destroy --force' there.\n`,
+      );
     return failure;
   };
   const step = { kind: isOnline ? "drain" : "change", node: name } as const;

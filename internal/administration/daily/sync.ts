@@ -44,7 +44,7 @@ export function syncOrder(now: Snapshot, wish: SyncWish, copier: Copier): Order 
       ...left,
       ...missed.map(
         (node) =>
-          `${node} has NOT been synced. When it answers again, repeat 'muster sync ${name}'${wish.isBack ? " with --back" : ""}.`,
+          `${node} has NOT been synced, for the reason above. When that is mended, repeat 'muster sync ${name}'${wish.isBack ? " with --back" : ""}.`,
       ),
     ].map((text) => [text, false]);
   const wrap = (inner: Order | null): Order => ({

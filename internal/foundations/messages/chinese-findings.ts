@@ -205,7 +205,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
     "原因见其输出。任务下次成功后，或在其节点上运行 'systemctl reset-failed' 后，此项即消失。",
   "job-failed.text": "{subject} 的上一次任务失败",
   "job-failed.where": "{node} 上的 {unit}",
-  "joining.next": "如果持续如此，请检查该节点上的 pacemaker 是否在运行。服务可能正在等待它。",
+  "joining.next":
+    "如果持续如此，请检查该节点是否开机，以及 pacemaker 或 pacemaker_remote 是否在运行。服务可能正在等待它。",
   "joining.text": "{subject} 正在加入",
   "key-differs.effect": "节点下次重启后无法重新加入集群，或无法连接远程节点。",
   "key-differs.next": "请从文件正确的节点复制该文件。",

@@ -259,7 +259,8 @@ export const ENGLISH_FINDINGS = {
     "Its output tells why. This finding ends when the job next succeeds, or with 'systemctl reset-failed' on its node.",
   "job-failed.text": "The last job of {subject} has failed",
   "job-failed.where": "{unit} on {node}",
-  "joining.next": "If this lasts, see whether pacemaker runs there. Services may wait for it.",
+  "joining.next":
+    "If this lasts, see whether it is on, and runs pacemaker or pacemaker_remote. Services may wait for it.",
   "joining.text": "{subject} is joining",
   "key-differs.effect":
     "After its next restart, a node cannot rejoin the cluster, or cannot reach a remote node.",

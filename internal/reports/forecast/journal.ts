@@ -106,7 +106,8 @@ export class Journal {
         steps = [this.#step(task, resource && resourceName(resource), node, steps)];
         if (task === "fence") this.fencedAt.set(node, end);
         if (task === "migrate_from") migrated.add(resource);
-        if (resource !== null && !migrated.has(resource) && !idle.has(action.id)) {
+        const isService = resource !== null && !resource.isConnection;
+        if (isService && !migrated.has(resource) && !idle.has(action.id)) {
           this.#operate(task, resource, node, start, end);
           if (task === "demote" && recoversByDemotion(resource))
             this.#turn("start", resource, node, end);
