@@ -6,7 +6,13 @@ import { resets } from "../harness/watchdogs/hardware.ts";
 import { followAdvice } from "./advice.ts";
 import { answersOf, isServed } from "./clients.ts";
 import { FAILOVER_S, type Happening } from "./events/event.ts";
-import { allowedS, type Checked, mayBeReset, UNHARMED_S } from "./judge/expectations.ts";
+import {
+  allowedS,
+  type Checked,
+  mayBeReset,
+  overcountedS,
+  UNHARMED_S,
+} from "./judge/expectations.ts";
 import { type Advice, outagesOf, type Span, type Story } from "./judge/story.ts";
 import type { Sequence } from "./sequences.ts";
 import type { Service } from "./services.ts";
@@ -25,8 +31,6 @@ const QUIET_S = 60;
 const REPAIRED_S = 90;
 /** After this time, the status asks a node again that has not answered. */
 const REASKS_S = 10;
-/** L141: a remote node that is out of reach serves until it has stopped its services. */
-const REMOTE_SERVES_S = 15;
 
 export class Play {
   readonly #world: World;
@@ -79,9 +83,6 @@ export class Play {
     const period = { fromS, toS: Math.floor(nowS()) };
     const { isAlone } = world;
     const isDueAtOnce = isAlone && !happenings[0]?.event.stopsServices;
-    const wasOnRemote = (service: Service): boolean =>
-      happenings.some(({ event }) => event.harm === "breaks" || event.harm === "isolates") &&
-      world.cluster.remotes?.includes(placeOf(service, before) ?? "") === true;
     const services = world.services.map(async (service) => ({
       name: service.name,
       id: service.id,
@@ -92,10 +93,7 @@ export class Play {
         0,
         ...happenings.map(({ event }) => event.uncountedS?.[service.name] ?? 0),
       ),
-      overcountedS: Math.max(
-        wasOnRemote(service) ? REMOTE_SERVES_S : 0,
-        ...happenings.map(({ event }) => event.overcountedS ?? 0),
-      ),
+      overcountedS: overcountedS(happenings, service, world.cluster, placeOf(service, before)),
       secondWriter: service.secondWriter?.(answersOf(service).filter(({ atS }) => atS > fromS)),
       lostWrites: await this.#lostWrites(service),
     }));

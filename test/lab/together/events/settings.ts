@@ -24,6 +24,14 @@ async function takeBack(world: World, { service }: Target): Promise<void> {
     await world.run(node, `${lines.join("; ")}; rm -f ${LOCAL_FILE}`);
 }
 
+/** A member takes no files from a remote node, so the manual has the change made on a member. */
+function onSender(world: World, target: Target): Target {
+  const members = world
+    .nodesOf(target.service)
+    .filter((node) => world.cluster.members.includes(node));
+  return members.includes(target.node) ? target : { ...target, node: members[0] ?? target.node };
+}
+
 const sync = (world: World, { node, service }: Target, kind: Edit): Promise<unknown> =>
   world.order(`muster sync ${service.id} --yes`, { node, mayFail: kind !== "good" });
 
@@ -37,8 +45,9 @@ const beforePowerLoss = (kind: Edit, isSynced: boolean): Event => ({
   outageS: FAILOVER_S,
   lastsS: 0,
   async begin(world, target) {
-    await edit(world, target, kind);
-    if (isSynced) await sync(world, target, kind);
+    const sender = isSynced ? onSender(world, target) : target;
+    await edit(world, sender, kind);
+    if (isSynced) await sync(world, sender, kind);
     await world.powerOff(target.node);
     await Bun.sleep(10_000);
   },
@@ -65,7 +74,10 @@ export const SETTINGS_EVENTS: Event[] = [
     types: ["sync"],
     outageS: MOVE_S,
     lastsS: 0,
-    begin: (world, target) => edit(world, target, "good").then(() => sync(world, target, "good")),
+    async begin(world, target) {
+      await edit(world, onSender(world, target), "good");
+      await sync(world, onSender(world, target), "good");
+    },
     end: takeBack,
   },
   ...EDITS.flatMap((kind) => [beforePowerLoss(kind, true), beforePowerLoss(kind, false)]),

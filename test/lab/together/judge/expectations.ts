@@ -3,6 +3,7 @@ import type { SingleFailure } from "../../../../internal/reports/check/mod.ts";
 import type { Finding, Overview } from "../../../../internal/reports/status/mod.ts";
 import type { Cluster } from "../clusters.ts";
 import type { Happening } from "../events/event.ts";
+import type { Service } from "../services.ts";
 
 /** Of `muster check --json`. */
 export interface Checked {
@@ -57,4 +58,19 @@ export function mayBeReset(happenings: Happening[], cluster: Cluster, checked: C
       ...[...(event.harm === "isolates" ? target.nodes : []), ...alone].filter(cannotLiveOn),
     ];
   });
+}
+
+/** The seconds in which a service may still work although the record has it down, by L141. `node` is where it served. */
+export function overcountedS(
+  happenings: Happening[],
+  { host }: Service,
+  { remotes = [] }: Cluster,
+  node = "",
+): number {
+  const ofEvent = ({ event: { harm, overcountedS: own = 0 } }: Happening): number[] => [
+    own,
+    remotes.includes(node) && (harm === "breaks" || harm === "isolates") ? 15 : 0,
+    host === undefined && harm === "isolates" ? 7 : 0,
+  ];
+  return Math.max(0, ...happenings.flatMap(ofEvent));
 }
