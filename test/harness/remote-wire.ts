@@ -78,6 +78,7 @@ export class Wire {
       mayGrantLease: () => true,
       fail: () => {},
       clearFailedStart: () => {},
+      hasFenceDevice: () => false,
       request: (...words) => this.asked.push(words),
       queued: () => {},
       watchdogWaitMs: () => null,

@@ -8,7 +8,7 @@ import { Context } from "./context.ts";
 import { delays } from "./device-parameters.ts";
 import { DeviceQueue, type Work } from "./device-queue.ts";
 import { Devices } from "./devices.ts";
-import { HeadStart } from "./head-start.ts";
+import { devicesOf, HeadStart } from "./head-start.ts";
 import { History, isPending } from "./history.ts";
 import { offerTerms } from "./offer.ts";
 import { Operation, type Outcome, STATUS_CANCELLED } from "./operation.ts";
@@ -104,6 +104,12 @@ export class Fencer {
   watchdogWaitMs(target: string): number | null {
     const { watchdog } = this.#devices.configuration;
     return watchdog !== null && isMeantFor(watchdog, target) ? watchdog.waitMs : null;
+  }
+
+  /** Whether a device other than the watchdog may be asked to fence that node. */
+  hasDeviceFor(target: string): boolean {
+    const devices = devicesOf(this.#devices.configuration.clusterDevices, target);
+    return devices.some(({ agent }) => agent !== "fence_watchdog");
   }
 
   #configure(cib: Element): void {

@@ -50,6 +50,8 @@ const SAME_SPLIT_MS = 10_000;
 const SILENCE_ERROR_MS = 1_500;
 /** What the probes of a remote node find stopped is started within this time after its return. */
 const PROBED_MS = 60_000;
+/** A remote node that no new host reaches is fenced within this time. */
+const TAKE_OVER_MS = 600_000;
 
 /** Only its driver records the loss of a remote node, but every member records the failed monitor. */
 function lostRemote(line: Line): string | undefined {
@@ -115,7 +117,7 @@ export function lossesOf(all: Line[]): Loss[] {
 function lostWithHost(loss: Loss, losses: Loss[], all: Line[]): Loss | null {
   const { node, atMs, byFencing } = loss;
   const host = losses.findLast((each) => each.atMs < atMs && each.services?.includes(node));
-  if (!byFencing || host === undefined) return null;
+  if (!byFencing || host === undefined || atMs - host.atMs > TAKE_OVER_MS) return null;
   const since = all.filter((line) => line.atMs > host.atMs && line.atMs < atMs);
   if (since.some((line) => startedResource(line) === node || fencedNode(line) === node))
     return null;

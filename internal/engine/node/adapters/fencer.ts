@@ -74,6 +74,10 @@ export class FencerAdapter {
     return this.#fencer.watchdogWaitMs(target);
   }
 
+  hasDeviceFor(target: string): boolean {
+    return this.#fencer.hasDeviceFor(target);
+  }
+
   /** Of the status, the fencer goes by which remote nodes have a watchdog. */
   statusChanged(before: Element, cib: Element): void {
     const [was, is] = [before, cib].map((each) => [...checkedWatchdogs(each)].join());

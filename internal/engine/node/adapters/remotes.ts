@@ -44,6 +44,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
       return memberRuleInput(parts.cib, parts.options.nodeName, now, { transient: true });
     },
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
+    hasFenceDevice: (node) => parts.fencer.hasDeviceFor(node),
     mayGrantLease(node) {
       const { quorum, returning } = parts.membership;
       // A host that runs nothing is not reset, and a ring that stands still reports no loss of quorum.

@@ -31,6 +31,7 @@ export interface AbsentOptions {
   change(changes: CibChange[], reason: "state"): void;
   /** A rule may choose another address for each driver. */
   ruleInput(): RuleInput;
+  hasFenceDevice(node: string): boolean;
   /** Forgets that a connection failed to start here: the cluster tries it again. */
   clearFailedStart(node: string): void;
 }
@@ -61,8 +62,9 @@ export class AbsentNodes {
       return { ms: timeoutMs, attempts: Infinity };
     if (isKnownDown(findNodeState(cib, name)))
       return { ms: Math.min(timeoutMs, BRIEF_START_MS), attempts: BRIEF_ATTEMPTS };
-    const promisedMs = promisedWatchdogs(cib).get(name) || Infinity;
-    return { ms: Math.min(timeoutMs, promisedMs), attempts: Infinity };
+    // A device would cut the power of a node that is only slow to boot.
+    const promisedMs = this.#options.hasFenceDevice(name) ? 0 : promisedWatchdogs(cib).get(name);
+    return { ms: Math.min(timeoutMs, promisedMs || Infinity), attempts: Infinity };
   }
 
   /** A try to connect has failed. */

@@ -97,18 +97,22 @@ function runsOn(resource: Resource, node: Node): boolean {
 
 /**
  * A member that has lost a network may have lost its remote nodes with it, which would get them fenced. Their connections
- * leave it before that, and the services there notice nothing.
+ * leave it before that, and the services there notice nothing. One stays if it is pinned there, since the others may not
+ * reach its node, or if it has a `reconnect_interval`, with which one failed move gets the node fenced.
  */
 function* connectionAvoidances({ nodes }: WorkingSet): Generator<Avoidance> {
   const connections = nodes.flatMap((each) => (each.isBareRemote && each.connection) || []);
-  const movable = connections.filter(({ managed, allowMigrate }) => managed && allowMigrate);
+  const movable = connections.filter(
+    ({ managed, allowMigrate, remoteReconnectMs }) =>
+      managed && allowMigrate && remoteReconnectMs === 0,
+  );
   if (movable.length === 0) return;
   for (const node of nodes.filter(({ available, isRemote }) => available && !isRemote)) {
     const marks = [...node.attributes.keys()].flatMap((name) => parseCheckAttribute(name) ?? []);
     const lost = marks.find(({ kind, isReport }) => kind === "network" && !isReport);
     if (lost === undefined) continue;
     const place = { node: node.name, cause: "network", count: 0, lastFailure: 0 } as const;
-    for (const each of movable)
+    for (const each of movable.filter(({ allowed }) => allowed.score(node) < INFINITY_SCORE))
       yield { ...place, resource: each.id, address: lost.resource, isThere: runsOn(each, node) };
   }
 }

@@ -59,14 +59,23 @@ test.each([2, 3] as const)("it outlives its host's power loss, among %d nodes", 
   expect(cluster.log.slice(from).filter((line) => line.includes("stop app"))).toEqual([]);
 });
 
+const FOLLOWING_ADDRESS = `<primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
+  ${pairs("instance_attributes", "ip", { ip: "192.0.2.80" })}
+  ${pairs("meta_attributes", "follows", { "follow-network": "true" })}</primitive>`;
+
+test("a connection that is pinned stays on a member that has lost another network", () => {
+  const constraints = '<rsc_location id="pin" rsc="far1" node="node1" score="INFINITY"/>';
+  const { cluster } = leasedSite({ resources: FOLLOWING_ADDRESS, constraints });
+  cluster.world.clients.unplugged.add("node1");
+  cluster.run(15_000);
+  expect(cluster.log.filter((line) => line.includes("migrate_to"))).toEqual([]);
+});
+
 // In one of these, a monitor of the connection is waiting for its answer when the loss is noticed.
 test.each([0, 3_500, 7_000])(
   "its connection leaves a member that has lost a network (%d)",
   (ms) => {
-    const meta = pairs("meta_attributes", "follows", { "follow-network": "true" });
-    const ip = pairs("instance_attributes", "ip", { ip: "192.0.2.80" });
-    const address = `<primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">${ip}${meta}</primitive>`;
-    const { cluster, home, network, remote } = leasedSite({ resources: address });
+    const { cluster, home, network, remote } = leasedSite({ resources: FOLLOWING_ADDRESS });
     const from = cluster.log.length;
     cluster.run(ms);
     network.cut("node1", ["replication"]);
