@@ -10,15 +10,19 @@ export const LOCAL_FILE = "/opt/only-here";
 const EDITS: Edit[] = ["good", "typo", "local"];
 const WITH_SETTINGS = ["site", "web"];
 
+/** The comment makes each edit a new one. A sync takes a file that is as at the last sync for unchanged. */
 function edit(world: World, { node, service }: Target, kind: Edit): Promise<unknown> {
   const [file, line] = service.settings![kind];
-  return world.type(node, `echo '# local' >${LOCAL_FILE}; echo '${line}' >>${file}`);
+  return world.type(
+    node,
+    `echo '# local' >${LOCAL_FILE}; echo '${line} # ${Date.now()}' >>${file}`,
+  );
 }
 
 /** On each node by hand, so that the next sequence does not depend on a sync. */
 async function takeBack(world: World, { service }: Target): Promise<void> {
   const lines = Object.values(service.settings!).map(
-    ([file, line]) => `sed -i '\\|^${line}$|d' ${file}`,
+    ([file, line]) => `sed -i '\\|^${line} # [0-9]*$|d' ${file}`,
   );
   for (const node of world.nodesOf(service))
     await world.run(node, `${lines.join("; ")}; rm -f ${LOCAL_FILE}`);
