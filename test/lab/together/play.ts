@@ -13,7 +13,7 @@ import {
   overcountedS,
   UNHARMED_S,
 } from "./judge/expectations.ts";
-import { type Advice, outagesOf, type Span, type Story } from "./judge/story.ts";
+import { type Advice, lengthOf, outagesOf, type Span, type Story } from "./judge/story.ts";
 import type { Sequence } from "./sequences.ts";
 import type { Service } from "./services.ts";
 import { placeOf, targetOf } from "./targets.ts";
@@ -86,7 +86,10 @@ export class Play {
     const services = world.services.map(async (service) => ({
       name: service.name,
       id: service.id,
-      outages: outagesOf(answersOf(service), service.everyS, period),
+      // A timer whose run is late by less than its period has missed none.
+      outages: outagesOf(answersOf(service), service.everyS, period).filter(
+        (span) => lengthOf(span) > service.everyS,
+      ),
       allowedS: isAlone ? (allowed(service)[0] ?? UNHARMED_S) : REPAIRED_S,
       dueS: isDueAtOnce ? fromS : repairedS,
       uncountedS: Math.max(
