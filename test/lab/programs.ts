@@ -148,7 +148,8 @@ export const PROGRAMS: Program[] = [
       { words: "local ignores-its-stop wrong-url switch-restart ipv6" },
       {
         name: "more-health",
-        words: "local reloads stacked-interface slow-start dead-back-end power-cut follow-check",
+        words:
+          "local reloads stacked-interface slow-start dead-back-end power-cut follow-check only-clients",
       },
       { name: "health-busy", words: "local busy-cores", alone: true },
     ],

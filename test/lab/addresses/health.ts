@@ -4,6 +4,7 @@
  * without answers for only a few seconds longer than the fault itself lasts, and nobody may be fenced.
  */
 import type { Overview } from "../../../internal/reports/status/mod.ts";
+import { median } from "../../bench/median.ts";
 import { type Check, ensure, runChecks } from "../harness/checks.ts";
 import { install, lab, must, on, until } from "../harness/machines.ts";
 import { net } from "../harness/web-service/neighbour.ts";
@@ -188,7 +189,12 @@ client.sendto(b"?", ("${udp}", 7)); assert client.recv(99) == b"${holder(udp)}"'
 }
 
 /** In percent of a core, for these daemons of a node. */
-async function idleCost(node = "node1", units = "pacemaker"): Promise<number> {
+async function idleCost(
+  node = "node1",
+  units = "pacemaker",
+  settleS = 30,
+  forS = 40,
+): Promise<number> {
   const nanoseconds = (): number =>
     Number(
       must(
@@ -196,9 +202,9 @@ async function idleCost(node = "node1", units = "pacemaker"): Promise<number> {
         `for unit in ${units}; do cat /proc/$(systemctl show -P MainPID $unit)/task/*/schedstat; done | awk '{ sum += $1 } END { printf "%.0f", sum }'`,
       ),
     );
-  await Bun.sleep(30_000);
+  await Bun.sleep(settleS * 1_000);
   const [before, sinceS] = [nanoseconds(), nowS()];
-  await Bun.sleep(40_000);
+  await Bun.sleep(forS * 1_000);
   return (nanoseconds() - before) / 1e7 / (nowS() - sinceS);
 }
 
@@ -333,19 +339,27 @@ await runChecks({ nodes: 3, bare: true, root: rootWithKeepalived, prepare }, [
     name: "address-cost",
     spoils: true,
     async run() {
-      const forEach = (line: string): string =>
-        must("node1", `for n in $(seq 120 139); do ${line}; done; crm_resource --wait`);
-      forEach(`pcs resource create far$n IPaddr2 ip=${NET}.0.$n meta reach-port=none --group far`);
+      const tryPort = (port: string): string =>
+        must("node1", `pcs resource defaults update reach-port=${port}; crm_resource --wait`);
+      tryPort("none");
+      must(
+        "node1",
+        `for n in $(seq 120 139); do pcs resource create far$n IPaddr2 ip=${NET}.0.$n --group far; done
+        pcs resource meta address-web reach-port=80; pcs resource meta address reach-port=8080`,
+      );
       const idle = NODES.find((node) => node !== holder(`${NET}.0.120`));
-      const costs = [];
-      for (const port of ["none", "9000", "none", "9000"]) {
-        forEach(`crm_resource --resource far$n --meta --set-parameter reach-port -v ${port}`);
-        costs.push(await idleCost(idle, "pacemaker corosync pcsd"));
-      }
+      // An idle node's use varies by half between two minutes, so the settings take turns.
+      const [without, tried]: [number[], number[]] = [[], []];
+      for (let round = 0; round < 5; round++)
+        for (const costs of [without, tried]) {
+          tryPort(costs === tried ? "9000" : "none");
+          costs.push(await idleCost(idle, "pacemaker corosync pcsd", 10, 30));
+        }
       const reached = must("node1", "cibadmin -Q | grep -c 'far1[23].*answer=accepted'");
       ensure(Number(reached) === 40, `${reached} of the 40 attempts get through`);
-      const ratio = (costs[1]! + costs[3]!) / (costs[0]! + costs[2]!);
-      return `without and with twenty addresses to try, twice: ${costs.map((each) => each.toFixed(2)).join(", ")} % of a core; ratio ${ratio.toFixed(2)}`;
+      const listed = (costs: number[]): string => costs.map((each) => each.toFixed(2)).join(", ");
+      const ratio = median(tried) / median(without);
+      return `${listed(without)} % of a core without, and ${listed(tried)} % with twenty addresses to try; ratio of the medians ${ratio.toFixed(2)}`;
     },
   },
   {
