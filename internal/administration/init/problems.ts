@@ -141,7 +141,7 @@ function* fencingProblems(
       watchdog === null
         ? `${name} has no watchdog, and cannot load the kernel module softdog.`
         : `${name} has no watchdog at ${watchdog}.`,
-      "Give the machine a watchdog, install the kernel's extra modules, or fence it through a device.",
+      "Give the machine a watchdog, install the kernel's extra modules, or use a fence device, which 'muster init' takes as --fence.",
     ];
   for (const agent of report.missingAgents)
     yield [
