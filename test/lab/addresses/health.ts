@@ -188,6 +188,10 @@ client.sendto(b"?", ("${udp}", 7)); assert client.recv(99) == b"${holder(udp)}"'
   return `one notice, and exit code 0; ${moves.join(", ")}`;
 }
 
+/** Reads each process's own clock, in ns. A sum over /proc/PID/task would lose the time of threads that have ended. */
+const PROCESSOR_TIME =
+  "import sys, time; print(sum(time.clock_gettime_ns(~int(pid) << 3 | 2) for pid in sys.argv[1:]))";
+
 /** In percent of a core, for these daemons of a node. */
 async function idleCost(
   node = "node1",
@@ -196,12 +200,7 @@ async function idleCost(
   forS = 40,
 ): Promise<number> {
   const nanoseconds = (): number =>
-    Number(
-      must(
-        node,
-        `for unit in ${units}; do cat /proc/$(systemctl show -P MainPID $unit)/task/*/schedstat; done | awk '{ sum += $1 } END { printf "%.0f", sum }'`,
-      ),
-    );
+    Number(must(node, `python3 -c '${PROCESSOR_TIME}' $(systemctl show -P MainPID ${units})`));
   await Bun.sleep(settleS * 1_000);
   const [before, sinceS] = [nanoseconds(), nowS()];
   await Bun.sleep(forS * 1_000);
