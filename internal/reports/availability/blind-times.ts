@@ -46,13 +46,16 @@ export class BlindTimes {
     const checks = facts.lines
       .filter((line) => is(line, "check-changed"))
       .filter(({ event }) => event.check === "network" && event.node === facts.clock.node);
+    // A new engine knows of no failing check, so it records no end of one.
+    const starts = facts.lines.filter((line) => is(line, "engine-started"));
     this.#unplugged = [...Map.groupBy(checks, ({ event }) => event.resource)].flatMap(
       ([resource, own]) =>
-        own.flatMap(({ event, atMs }, at) =>
-          event.state === "failing"
-            ? { resource, fromMs: atMs - UNREPORTED_MS, toMs: own[at + 1]?.atMs ?? Infinity }
-            : [],
-        ),
+        own.flatMap(({ event, atMs }, at) => {
+          if (event.state !== "failing") return [];
+          const ends = [own[at + 1], starts.find((start) => start.atMs > atMs)];
+          const toMs = Math.min(...ends.map((end) => end?.atMs ?? Infinity));
+          return { resource, fromMs: atMs - UNREPORTED_MS, toMs };
+        }),
     );
     this.#powerCuts = facts.powerCuts.map((cut) => ({
       fromMs: cut.silentMs ?? cut.atMs,

@@ -48,15 +48,25 @@ export function holesOf(scene: Scene): Map<string, Hole[]> {
       const key = roleKey(role);
       if (holes.has(key)) continue;
       const own = operations.get(role.resource) ?? [];
+      const seen = seenHoles(role, downtimes.get(key) ?? [], carried.has(key), scene);
+      // The events still tell of the outage that was carried over, and so of its end, which need not be an operation.
+      const isTold = seen.some(
+        ({ fromMs, toMs }) => fromMs <= period.fromMs && period.fromMs < toMs && toMs < Infinity,
+      );
       const all = [
-        ...seenHoles(role, downtimes.get(key) ?? [], carried.has(key), scene),
+        ...seen,
         ...(doubts.get(key) ?? []).map(({ fromMs, toMs }) => ({
           fromMs,
           toMs: toMs ?? Infinity,
           condition: UNKNOWN,
         })),
         ...failingHoles(downtimes.get(key) ?? [], own),
-        ...unseenHoles(role, own, { bornMs, carried: carried.get(key) }, scene),
+        ...unseenHoles(
+          role,
+          own,
+          { bornMs, carried: isTold ? undefined : carried.get(key) },
+          scene,
+        ),
       ];
       holes.set(key, corrected(role, all, own, scene));
     }

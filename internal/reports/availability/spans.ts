@@ -129,15 +129,17 @@ export function merge(all: readonly Lanes[]): Lanes {
 
 /**
  * For the record of all nodes. What a node without quorum missed may have run elsewhere. But if no node has seen it
- * serve, and it was still down when the quorum returned, then it was down all the time.
+ * serve, and it was still down when the quorum returned, then it was down all the time. The same holds if its
+ * node had lost the clients' network, although it then serves as soon as that is back.
  */
 export function settled(lanes: Lanes): Lanes {
   const settle = (lane: Lane): Lane => {
     const spans = [...lane];
     for (let at = spans.length - 2; at >= 0; at--) {
       const [span, next] = [spans[at]!, spans[at + 1]!];
-      if (span.state === "unknown" && span.cause && isDown(next) && next.fromMs === span.toMs)
-        spans[at] = { ...span, state: "unplanned" };
+      if (span.state !== "unknown" || !span.cause || next.fromMs !== span.toMs) continue;
+      const isReconnected = span.cause.code === "network-check-failed" && next.state === "serving";
+      if (isDown(next) || isReconnected) spans[at] = { ...span, state: "unplanned" };
     }
     const joined: Lane = [];
     for (const span of spans) append(joined, span, span.fromMs, span.toMs);

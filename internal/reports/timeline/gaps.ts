@@ -280,28 +280,35 @@ class Tracker {
     service.nodes.set(node, gap.upMs);
   }
 
-  /** What fails its check is down for its clients, although it runs. */
+  /** What fails its check is down for its clients, although it runs. A primary is so even if its replicas pass. */
   checked(line: LineOf<"check-changed">): void {
     const { resource, node, state } = line.event;
-    const service = this.#service(resource, false);
-    const { failing, nodes } = service;
-    if (state === "failing") this.#failedChecks.set(node, line);
+    const role = this.#service(resource, true);
+    // Nothing leaves a node because a primary or a replica fails its check there.
+    const isReplicated = role.nodes.size > 0 || role.gap !== null;
+    if (state === "failing" && !isReplicated) this.#failedChecks.set(node, line);
     if (state === "passing") this.#failedChecks.delete(node);
-    if (state !== "failing") {
-      const runs = failing.get(node);
-      failing.delete(node);
-      if (runs && state !== "stopped") this.up({ resource, node, promoted: false }, line.atMs);
-    } else if (!failing.has(node)) {
-      const runs = nodes.has(node);
-      this.#downByCheck(service, line);
-      failing.set(node, runs);
+    for (const promoted of [false, true]) {
+      const service = this.#service(resource, promoted);
+      const { failing, nodes } = service;
+      if (state !== "failing") {
+        const runs = failing.get(node);
+        failing.delete(node);
+        if (runs && state !== "stopped") this.up({ resource, node, promoted }, line.atMs);
+      } else if (!failing.has(node)) {
+        const runs = nodes.has(node);
+        this.#downByCheck(service, line);
+        failing.set(node, runs);
+      }
     }
   }
 
   #downByCheck(service: Service, line: LineOf<"check-changed">): void {
     const { node, missedMs = 0 } = line.event;
     const fromMs = line.atMs - missedMs;
-    const last = this.gaps.findLast((gap) => gap.resource === service.resource && !gap.promoted);
+    const last = this.gaps.findLast(
+      ({ resource, promoted }) => resource === service.resource && promoted === service.promoted,
+    );
     const upMs = service.nodes.size === 1 ? service.nodes.get(node) : undefined;
     // A start after which the check has never passed did not end the outage.
     if (last?.ending.how === "check" && last.toMs === upMs && fromMs - upMs < SETTLED_MS) {
@@ -342,6 +349,7 @@ class Tracker {
       if (fate === "ended") Object.assign(gap!, { toMs: spell!.outMs, endUnseen: true });
       else if (gap !== null) this.gaps.splice(this.gaps.indexOf(gap), 1);
       service.gap = null;
+      if (!this.#hasBothSides) service.failing.clear();
     }
   }
 

@@ -299,6 +299,82 @@ test("a check that passed while the node was off does not make a later move an o
   expect(absences(timeline(c))).toEqual(["shop-group 120-122"]);
 });
 
+describe("a health check of a clone whose primary is on b", () => {
+  const ran = (s: number, task: string, node: string): Story[number] => {
+    const rest = { phase: "ended", rc: 0, intervalMs: 0, result: "", reason: "" } as const;
+    return [s, { kind: "operation", resource: "shop", task, node, transition: `${s}`, ...rest }];
+  };
+  const checked = (s: number, node: string, state: "failing" | "passing"): Story[number] => [
+    s,
+    { kind: "check-changed", check: "service", resource: "shop", node, state },
+  ];
+  const clone = `<resources><clone id="shop-clone"><primitive id="shop" class="ocf" provider="heartbeat" type="redis"/>
+    <meta_attributes id="m"><nvpair id="m-p" name="promotable" value="true"/></meta_attributes></clone></resources>`;
+  const recordsOf = (...story: Story): NodeRecords => {
+    const started = [...ALL.map((node) => ran(2, "start", node)), ran(2, "promote", "b")];
+    const records = part("a", [...boot(1, "a"), ...started, ...story]);
+    return { ...records, cib: records.cib!.replace(/<resources>.*<\/resources>/s, clone) };
+  };
+  const downAfter = (...story: Story): number => downS(recordsOf(...story));
+
+  test("ends with the check, also if the record was saved meanwhile", () => {
+    const records = recordsOf(checked(100, "b", "failing"), checked(160, "b", "passing"));
+    const facts = timelineFactsOf([records], NOW_MS);
+    const witness = { records, facts, aliveMs: NOW_MS, present: null };
+    const { position } = observe(witness, null, BEGIN_MS + 120_000);
+    const { lanes } = observe(witness, position, NOW_MS);
+    expect(figuresOf("shop", lanes.get("service shop")!).unplannedMs).toBe(40_000);
+  });
+
+  test("is forgotten if it has passed while the witness was off", () => {
+    const instances = ["b", "c"].map((node) => ({
+      resource: "shop",
+      node,
+      promoted: node === "b",
+    }));
+    const story: Story = [
+      checked(100, "b", "failing"),
+      ...boot(150, "a", 110).slice(0, 2),
+      [151, { kind: "snapshot", members: ALL, oldestMs: 1_000, instances }],
+      ran(200, "demote", "b"),
+      ran(202, "promote", "c"),
+      ran(300, "demote", "c"),
+      ran(302, "promote", "b"),
+    ];
+    expect(absences(timeline(recordsOf(...story))).sort()).toEqual([
+      "shop (promoted) 200-202",
+      "shop (promoted) 300-302",
+    ]);
+  });
+
+  test("counts while the primary fails it, although the replicas pass", () => {
+    expect(downAfter(checked(100, "b", "failing"), checked(160, "b", "passing"))).toBe(60);
+  });
+
+  test("counts until a replica is promoted", () => {
+    const moved = [ran(120, "demote", "b"), ran(125, "promote", "c")];
+    expect(downAfter(checked(100, "b", "failing"), ...moved, checked(160, "b", "passing"))).toBe(
+      25,
+    );
+  });
+
+  test("does not date back the move of another service, which it has not caused", () => {
+    const started = [ran(2, "start", "c"), ran(2, "start", "a"), ran(2, "promote", "a")];
+    const web = (s: number, task: string, node: string): Story => both(s, task, node).slice(1);
+    const story = [...started, ...web(2, "start", "c"), checked(100, "c", "failing")];
+    const moved = [...web(110, "stop", "c"), ...web(112, "start", "a")];
+    expect(absences(timeline(stored("a", [...story, ...moved])))).toContain("ip 110-112");
+  });
+
+  test("counts nothing for a replica, and does not take it for a primary afterwards", () => {
+    const replica = [checked(50, "c", "failing"), checked(70, "c", "passing")];
+    expect(downAfter(...replica)).toBe(0);
+    expect(downAfter(...replica, checked(100, "b", "failing"), checked(110, "b", "passing"))).toBe(
+      10,
+    );
+  });
+});
+
 test("after a split without fencing, the stop of one copy is no outage while the other runs", () => {
   const b = part("b", [
     ...begin("b"),
@@ -344,6 +420,24 @@ describe("a node of a pair that has lost the other node and the clients' network
     expect(figuresOf("shop", recordOf(healed).get("service shop")!).unknownMs).toBeGreaterThan(
       290_000,
     );
+  });
+
+  test("has an outage once its network is back, if no node has seen the service serve", () => {
+    const alone: Story = [...begin("b"), ...lose(50, "a"), [200, { ...check, state: "failing" }]];
+    expect(downS(unfenced("b", alone))).toBe(0);
+    expect(downS(unfenced("b", [...alone, [400, { ...check, state: "passing" }]]))).toBe(200);
+  });
+
+  test("is no longer cut off after a boot, although no event says that the check passes", () => {
+    const rebooted: Story = [
+      ...begin("b", "a"),
+      [50, { ...check, state: "failing" }],
+      ...boot(100, "b", 60).slice(0, 2),
+      [101, snapshot(ALL, "a")],
+      ...lose(207, "a"),
+      ...both(215, "start", "b"),
+    ];
+    expect(downS(unfenced("b", rebooted))).toBe(15);
   });
 
   test("knows that nothing serves if it has fenced the other", () => {
