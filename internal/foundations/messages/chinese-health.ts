@@ -7,6 +7,7 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "miss.unexpected": "端口 {detail} 没有给出预期的应答",
   "miss.status": "HTTP 状态码 {detail}",
   "miss.exit": "检查程序以退出码 {detail} 结束",
+  "miss.disk-full": "{detail} 所在的磁盘已满",
   "miss.foreign-address": "{detail} 不是该节点的地址，而检查不会访问其他机器",
   "miss.bad-program": "{detail} 不存在、无法运行，或可被 root 以外的用户修改",
   "miss.bad-setting": "无法理解 health-check 或 follow-check 的值",
@@ -57,6 +58,8 @@ export const CHINESE_HEALTH: Record<keyof typeof ENGLISH_HEALTH, string> = {
   "health-check-fails.next": "请检查该服务、它的依赖以及检查本身是否正确。",
   "health-check-fails.late":
     "它可能过载，或在等待某个已挂起的程序。如果挂起的是此服务的另一部分，请重启整个服务：",
+  "health-check-fails.primary":
+    "请检查 {node} 上的主实例，以及它的磁盘是否已满。集群不会因为检查失败而更换主实例。'{order}' 会立即切换到副本，但可能丢失最新的写入。",
   "health-check-fails-on.text": "{subject} 的一个实例未通过健康检查",
   "health-check-fails-on.next": "请检查该节点上的服务及其依赖。",
   "followed-check-fails-on.text": "有节点未通过 {subject} 所跟随的检查",

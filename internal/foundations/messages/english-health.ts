@@ -6,6 +6,7 @@ export const ENGLISH_HEALTH = {
   "miss.unexpected": "port {detail} did not give the expected answer",
   "miss.status": "HTTP status {detail}",
   "miss.exit": "the check's program ended with exit code {detail}",
+  "miss.disk-full": "the disk of {detail} is full",
   "miss.foreign-address":
     "{detail} is not an address of the node, and a check asks no other machine",
   "miss.bad-program":
@@ -65,6 +66,8 @@ export const ENGLISH_HEALTH = {
     "Check the service, what it depends on, and whether the check is right.",
   "health-check-fails.late":
     "It may be overloaded, or wait for something that hangs. If that is another part of this service, restart all of them:",
+  "health-check-fails.primary":
+    "Check the primary on {node}, and whether its disk is full. The cluster does not replace a primary for a failing check. '{order}' switches to a replica now, which can lose the latest writes.",
   "health-check-fails-on.text": "An instance of {subject} fails its health check",
   "health-check-fails-on.next": "Check the service on that node, and what it depends on.",
   "followed-check-fails-on.text": "A node fails the check that {subject} follows",

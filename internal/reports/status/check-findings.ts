@@ -1,7 +1,7 @@
 /** What the health checks, and the checks of the addresses' networks, say about the clients' view of a resource. */
 import { shell } from "../../foundations/base/mod.ts";
 import type { CheckKind } from "../../foundations/cib/mod.ts";
-import { missMessage } from "../../foundations/events/mod.ts";
+import { meaningOf, missMessage } from "../../foundations/events/mod.ts";
 import { clauses, english, type Message, nameList, say } from "../../foundations/messages/mod.ts";
 import type { CheckReport } from "../forecast/mod.ts";
 import { finding, messagesOf } from "./finding.ts";
@@ -61,8 +61,12 @@ export function* ofChecks(resource: ResourceState, facts?: Facts): Generator<Fin
       isDown("service") ? "health-check-fails" : "health-check-fails-on",
       id,
       failing,
-    ))
-      yield withAdvice(each, failing, facts);
+    )) {
+      // A silent primary may only be busy, and its monitor will tell.
+      const refuses = failing.every(({ miss }) => meaningOf(miss) === "answer");
+      const successors = refuses ? where("service", "passing") : [];
+      yield withSwitch(withAdvice(each, failing, facts), successors, facts);
+    }
   yield* about(
     "not-on-address",
     id,
@@ -95,9 +99,9 @@ export function* ofChecks(resource: ResourceState, facts?: Facts): Generator<Fin
 }
 
 /**
- * An address stays with a primary whose agent prefers no replica, as Redis's does. If nothing shows how current the
+ * A primary that fails a check stays if its agent prefers no replica, as Redis's does. If nothing shows how current the
  * replicas are, only the administrator can accept a switch. A standby also stops the old primary, for which the agent
- * would otherwise wait, because it cannot reach the new one.
+ * would otherwise wait, because without a network or a disk it cannot follow the new one.
  */
 function withSwitch(found: Finding, passing: CheckReport[], facts?: Facts): Finding {
   const service = facts?.services.find(({ resources }) => resources.includes(found.subject));
@@ -105,9 +109,12 @@ function withSwitch(found: Finding, passing: CheckReport[], facts?: Facts): Find
   const hasSuccessor = facts?.resources
     .flatMap(({ id, replicas = [] }) => (service?.resources.includes(id) ? replicas : []))
     .some((each) => each.state === "unknown" && passing.some((other) => other.node === each.node));
-  if (found.kind !== "network-lost" || node === undefined || !hasSuccessor) return found;
+  const kind = (["network-lost", "health-check-fails"] as const).find(
+    (each) => each === found.kind,
+  );
+  if (kind === undefined || node === undefined || !hasSuccessor) return found;
   const lastResort = shell`muster standby ${node}`;
-  const next = say("network-lost.primary", { node, order: lastResort });
+  const next = say(`${kind}.primary`, { node, order: lastResort });
   return { ...found, messages: { ...messagesOf(found), next }, next: english(next), lastResort };
 }
 

@@ -109,8 +109,14 @@ resources:
         agent: ocf:heartbeat:redis
         # After a power cut, a replica that had been off must not be promoted, or it would wipe the others.
         parameters: {wait_last_known_master: true}
-        # A primary that was killed gives way to a replica, instead of returning with an old snapshot.
-        meta: {failure-timeout: 10min, migration-threshold: 1}
+        meta:
+          # A primary that was killed gives way to a replica, instead of returning with an old snapshot.
+          failure-timeout: 10min
+          migration-threshold: 1
+          # The agent does not notice that Redis refuses writes on a full disk. A restart would not help, so the check only reports.
+          health-check: /etc/muster/health-checks/muster-redis
+          health-check-interval: 2s
+          health-check-restart: never
         operations:
           - {name: monitor, interval: 5s, timeout: 60s, role: Promoted}
           - {name: monitor, interval: 20s, timeout: 60s, role: Unpromoted}

@@ -33,6 +33,8 @@ export interface Service {
   restrict?: (file: string, nodes: string[], others: string[]) => string;
   /** A shell line that sends the signal to its processes on a node. */
   signal?: (name: string) => string;
+  /** A shell line that a numbered known limit asks for on a node whose disk was full. */
+  afterFullDisk?: string;
   /** A shell line that prints the numbers of the writes that the serving node has. */
   stored?: string;
   /** Whether the node can write to its data now. It starts no process, since it is asked five times a second. */
@@ -111,6 +113,9 @@ export const SERVICES: Service[] = [
     stopsSlowly: true,
     everyS: 0.2,
     signal: (name) => `kill -${name} $(cat /run/redis/redis-server.pid)`,
+    // L162
+    afterFullDisk:
+      "REDISCLI_AUTH=lab redis-cli bgrewriteaof || echo y | redis-check-aof --fix /var/lib/redis/appendonlydir/appendonly.aof.manifest",
     stored: "REDISCLI_AUTH=lab redis-cli -e smembers written",
   },
   {
@@ -143,7 +148,8 @@ export function databaseIn(
   layout: Record<"data" | "psql" | "start" | "stop", string>,
 ): Pick<Service, "prepare" | "signal" | "stored"> {
   const query = `cd /; setpriv --reuid postgres ${layout.psql} -XqAtc`;
-  const tables = "create user app; create table written (n int); grant all on written to app";
+  const tables =
+    "create user app; create table written (n int, filler text default repeat($$x$$, 500)); grant all on written to app";
   return {
     prepare: (world, [first]) =>
       world.must(first!, [layout.start, `${query} '${tables}'`, layout.stop].join("\n")),

@@ -230,8 +230,14 @@ export const MACHINE_EVENTS: Event[] = [
     targets: MACHINES,
     // Nothing moves by itself, because the other disks usually fill up next. The status has to advise.
     outageS: Infinity,
+    // A file's last block still has room, which Redis's client fills within 30 s.
+    lastsS: 35,
     begin: (_, { node }) => $`dd if=/dev/zero of=${fillerOf(node)} bs=1M`.nothrow().quiet(),
-    end: async (_, { node }) => rmSync(fillerOf(node), { force: true }),
+    async end(world, { node }) {
+      rmSync(fillerOf(node), { force: true });
+      for (const { afterFullDisk } of world.services)
+        if (afterFullDisk) await world.type(node, afterFullDisk);
+    },
   },
   {
     name: "wrong-clock",

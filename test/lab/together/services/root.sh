@@ -32,9 +32,9 @@ END
 
 echo 'host postgres app samenet trust' >>/etc/postgresql/17/main/pg_hba.conf
 
-printf '%s\n' 'bind 0.0.0.0' 'requirepass lab' 'masterauth lab' 'appendonly yes' 'repl-diskless-sync-delay 0' 'shutdown-timeout 0' >>/etc/redis/redis.conf
+printf '%s\n' 'bind 0.0.0.0' 'requirepass lab' 'masterauth lab' 'appendonly yes' 'repl-diskless-sync-delay 0' 'shutdown-timeout 0' 'shutdown-on-sigterm force' >>/etc/redis/redis.conf
 # Redis's programs hang at their start under libfaketime, which the event wrong-clock gives to the cluster's programs.
-sed -i '1a unset LD_PRELOAD' /usr/lib/ocf/resource.d/heartbeat/redis
+find /usr/lib/ocf /etc/muster -type f -name '*redis' -exec sed -i '1a unset LD_PRELOAD' {} +
 
 cat >/etc/systemd/system/billing.timer <<'END'
 [Timer]

@@ -230,6 +230,7 @@ test("the OpenStack example has Redis only with a third address, and a check of 
   expect(whole.match(/(?<="health-check":")[^"]+/g)).toEqual([
     "http://localhost:81/",
     "/etc/muster/health-checks/cinder-volume",
+    "/etc/muster/health-checks/muster-redis",
   ]);
 });
 

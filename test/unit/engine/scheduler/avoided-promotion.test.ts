@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { printReport } from "../../../../internal/engine/health/mod.ts";
 import { ClusterCopy } from "../../../../internal/reports/forecast/mod.ts";
 import { factsOf, judge } from "../../../../internal/reports/status/mod.ts";
 import { runningCluster } from "../../../harness/examples.ts";
@@ -11,8 +12,8 @@ constraints:
   colocation: [{resource: address, with: cache-clone, with-role: Promoted}]`;
 
 /** The scores are those of Redis's agent. node1 is the primary. */
-async function cluster(withoutNetwork: string[]): Promise<ClusterCopy> {
-  const copy = new ClusterCopy(await runningCluster(FILE), TIME);
+async function cluster(withoutNetwork: string[], file = FILE): Promise<ClusterCopy> {
+  const copy = new ClusterCopy(await runningCluster(file), TIME);
   for (const [node, score] of Object.entries({ node1: "1000", node2: "1", node3: "1" }))
     copy.setAttribute(node, "master-cache", score);
   copy.settle();
@@ -56,6 +57,52 @@ test.each([
     expect(judge(facts).findings.flatMap(({ lastResort }) => lastResort ?? [])).toEqual(orders);
   },
 );
+
+test.each([
+  ["node1", "exit", ["muster standby node1"]],
+  ["node1", "silent", []],
+  ["node2", "exit", []],
+] as const)(
+  "if the clone's check fails on %s by %s, nothing moves, and the status offers %p",
+  async (failing, code, orders) => {
+    const file = FILE.replace(
+      'Stateful"',
+      'Stateful", meta: {health-check: "tcp://localhost:6379"}',
+    );
+    const copy = await cluster([], file);
+    for (const node of ["node1", "node2", "node3"])
+      copy.setAttribute(
+        node,
+        "#check-service-cache",
+        printReport(
+          node === failing
+            ? { state: "failing", miss: { code, detail: "1" } }
+            : { state: "passing" },
+        ),
+      );
+    copy.setAttribute(failing, "#avoid-service-cache", "0");
+    const facts = factsOf(copy.settle(), "");
+    expect(facts.services.flatMap(({ promoted }) => promoted)).toEqual(["node1"]);
+    expect(facts.resources.find(({ id }) => id === "cache")!.serving).toBe(failing !== "node1");
+    expect(judge(facts).findings.flatMap(({ lastResort }) => lastResort ?? [])).toEqual([
+      ...orders,
+    ]);
+  },
+);
+
+test("a single primary may be promoted where the address's follow-check fails so far", async () => {
+  const file = FILE.replace("follow-network: true", "follow-check: /usr/bin/true");
+  const copy = new ClusterCopy(await runningCluster(file), TIME);
+  for (const [node, score] of Object.entries({ node1: "1000", node2: "1", node3: "-1" }))
+    copy.setAttribute(node, "master-cache", score);
+  copy.settle();
+  copy.setAttribute("node1", "#check-service-address", "passing");
+  copy.setAttribute("node2", "#avoid-service-address", "0");
+  copy.setAttribute("node1", "master-cache", "-1");
+  expect(factsOf(copy.settle(), "").services.flatMap(({ promoted }) => promoted)).toEqual([
+    "node2",
+  ]);
+});
 
 /** As with Galera: the address follows a check that passes only where an instance is promoted. */
 test.each(["service", "network"])(
