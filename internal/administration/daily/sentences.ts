@@ -64,6 +64,8 @@ export function sentenceOf(facts: Facts, service: ServiceState): string {
   }
   if (parts.some(({ commitsWait }) => commitsWait))
     return `${name} runs ${placeOf(service)}, but takes NO WRITES until a standby replicates.`;
+  if (parts.some(({ diskFull }) => diskFull))
+    return `${name} runs ${placeOf(service)}, but its DISK IS FULL.`;
   if (parts.some(({ reach }) => reach?.state === "lost"))
     return `${name} runs ${placeOf(service)}, but the other nodes CANNOT REACH it. 'muster status ${name}' says more.`;
   const broken = parts.filter(({ serving }) => !serving);

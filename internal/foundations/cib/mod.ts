@@ -23,6 +23,7 @@ export { type DiffOptions, diffCib, loosenVersion } from "./diff.ts";
 export { cibDigest, diskDigest, spelledDiskDigest } from "./digest.ts";
 export { configurationCopy } from "./editor.ts";
 export { type CibFailure, CibFailures } from "./failure.ts";
+export { fullDiskIn } from "./full-disk.ts";
 export { isLiveGuestConnection } from "./guest-connection.ts";
 export * from "./health-settings.ts";
 export { freeId, idIndex, sanitizeId } from "./ids.ts";

@@ -15,6 +15,7 @@ const MEANINGS = {
   "not-on-address": "pass",
   status: "answer",
   exit: "answer",
+  "disk-full": "answer",
   "foreign-address": "inconclusive",
   "bad-program": "inconclusive",
   "bad-setting": "no-answer",

@@ -64,6 +64,8 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "请腾出空间或扩大文件系统。磁盘写满后，写入会失败，或数据库服务会退出。切勿删除 pg_wal 中的文件。",
   "database-disk-fills.switch":
     "请腾出空间，但切勿删除 pg_wal 中的文件。磁盘写满后，写入会失败，或数据库服务会退出。{node} 目前空间更多，此命令会使其成为主库。",
+  "database-disk-full.text": "{subject} 主库的一块磁盘已满，无法再存入数据",
+  "database-disk-full.next": "请腾出空间或扩大文件系统。切勿删除 pg_wal 中的文件。",
   "database-alone.text": "{subject} 的主库正在没有备库的情况下提交",
   "database-alone.next": "在备库追上之前，只有该节点拥有新的提交，因此其他节点不会自行接管。",
   "database-slots-stay.text": "{subject} 的一些复制槽在切换或故障转移时会留在原节点",

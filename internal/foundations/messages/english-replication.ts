@@ -71,6 +71,8 @@ export const ENGLISH_REPLICATION = {
     "Make room, or enlarge the file system. On a full disk, writes fail or the server ends. Never delete files in pg_wal.",
   "database-disk-fills.switch":
     "Make room, but never delete files in pg_wal. On a full disk, writes fail or the server ends. {node} has more room for now, and this command makes it the primary.",
+  "database-disk-full.text": "{subject} cannot store more, because a disk of its primary is full",
+  "database-disk-full.next": "Make room, or enlarge the file system. Never delete files in pg_wal.",
   "database-alone.text": "The primary of {subject} commits without a standby",
   "database-alone.next":
     "Until a standby has caught up, only this node has the new commits, so no other takes over by itself.",

@@ -160,7 +160,7 @@ function corrected(role: Role, holes: Hole[], operations: Operation[], scene: Sc
   const isUp =
     state.promotable && !role.promoted
       ? state.instances.length > 0
-      : state.serving && !state.commitsWait && !isUnreached(state.reach);
+      : state.serving && !state.commitsWait && !state.diskFull && !isUnreached(state.reach);
   const over = holes.filter(({ toMs }) => Number.isFinite(toMs));
   if (isUp === (over.length === holes.length)) return holes;
   const unknown: Hole = { ...period, condition: UNKNOWN };

@@ -59,6 +59,7 @@ export const FINDINGS = {
   "promotion-withheld": { ...OUTAGE, about: "resource" },
   "promotion-waits": DOWN,
   "commits-wait": { ...OUTAGE, about: "resource" },
+  "database-disk-full": { ...OUTAGE, about: "resource" },
   "not-running": { ...DOWN, stageOf: "resource", cause: "untold" },
   "not-promoted": { ...DOWN, stageOf: "resource", cause: "untold" },
   hidden: { ...WARNING, about: "cluster", trait: "unnoticed" },

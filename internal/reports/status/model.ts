@@ -142,6 +142,10 @@ export const ResourceState = z
       .describe(
         "Its primary runs, but has no standby to acknowledge a commit. Its service is then down",
       ),
+    diskFull: z
+      .boolean()
+      .optional()
+      .describe("Its primary runs, but one of its disks is full. Its service is then down"),
     instances: z.array(Instance),
     heldUpBy: z
       .object({

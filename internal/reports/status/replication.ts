@@ -138,15 +138,16 @@ export function* databaseRemarks({ resources, nodes, services }: Facts): Generat
 /** A switch is only offered, because the standbys have the same data, and usually fill up next. */
 function fillingDisks(resource: ResourceState, filling: Facts["nodes"], detail: string): Finding {
   const { id, parents, instances, replicas = [] } = resource;
+  const kind = resource.diskFull ? "database-disk-full" : "database-disk-fills";
   const fills = (node: string): boolean => filling.some(({ name }) => name === node);
   const node = replicas.find((each) => each.state === "in-sync" && !fills(each.node))?.node;
   if (
     node === undefined ||
     !instances.some((each) => each.state === "promoted" && fills(each.node))
   )
-    return finding("database-disk-fills", id, [], detail);
+    return finding(kind, id, [], detail);
   const command = ["resource", "move", parents[0] ?? id, node, "--promoted"];
-  const found = finding("database-disk-fills", id, command);
+  const found = finding(kind, id, command);
   const next = say("database-disk-fills.switch", { node });
   return { ...found, ...sentencesOf({ ...messagesOf(found), next }, detail) };
 }

@@ -10,7 +10,13 @@ import {
   type WorkingSet,
 } from "../../engine/scheduler/mod.ts";
 import { addScores, isTrue, withoutInstance } from "../../foundations/base/mod.ts";
-import { jobAttribute, lastSeenOn, parseJobReport, statesOf } from "../../foundations/cib/mod.ts";
+import {
+  fullDiskIn,
+  jobAttribute,
+  lastSeenOn,
+  parseJobReport,
+  statesOf,
+} from "../../foundations/cib/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled } from "../crm-output/mod.ts";
 import { checkReportsOf, doCommitsWait, pairsOf, reachIn, replicasOf } from "../forecast/mod.ts";
 import { failsItsChecks } from "./check-findings.ts";
@@ -177,6 +183,7 @@ function resourceState(
       !failsItsChecks({ checks, instances }) &&
       instances.some((each) => serves(each) || (neverPromoted && isSteady(each.state))),
     ...(doCommitsWait(working, copies) && { commitsWait: true }),
+    ...(copies.some(isPrimaryOnFullDisk) && { diskFull: true }),
     instances,
     replicas: promotable ? replicasOf(working, copies) : undefined,
     ...(checks.length > 0 && { checks }),
@@ -186,6 +193,14 @@ function resourceState(
     failCounts: failCounts(working, counted),
     ...ageOfFailures(working, counted),
   };
+}
+
+function isPrimaryOnFullDisk({ currentRole, activeOn, configId }: Resource): boolean {
+  const name = `${configId}-disk-fills`;
+  return (
+    currentRole === Role.promoted &&
+    activeOn.some((node) => fullDiskIn(name, node.attribute(name) ?? null) !== null)
+  );
 }
 
 function jobsOf(copies: Resource[]): Pick<ResourceState, "jobs"> {

@@ -92,7 +92,7 @@ export function judgedParts(
 /** A bundle serves while one of its replicas does. */
 function isUp(part: ResourceState, parts: readonly ResourceState[]): boolean {
   const { serving, ofReplica, agent, keptUnpromoted, instances } = part;
-  if (part.commitsWait || part.reach?.state === "lost") return false;
+  if (part.commitsWait || part.diskFull || part.reach?.state === "lost") return false;
   if (serving || (keptUnpromoted === true && instances.length > 0)) return true;
   return ofReplica && parts.some((twin) => twin.agent === agent && twin.serving);
 }

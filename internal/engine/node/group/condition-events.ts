@@ -2,6 +2,7 @@
 
 import { isTrue } from "../../../foundations/base/mod.ts";
 import {
+  fullDiskIn,
   healthCheckOf,
   isJobAttribute,
   parseCheckAttribute,
@@ -73,7 +74,19 @@ export function* failCountLines(before: Element, after: Element): Iterable<strin
 
 /** The checks that have begun or ceased to fail. */
 export function checkEvents(before: Element, after: Element): EventOf<"check-changed">[] {
-  return [...attributeChanges(before, after)].flatMap(([change]) => ofReport(change, after));
+  return [...attributeChanges(before, after)].flatMap(([change]) => [
+    ...ofReport(change, after),
+    ...ofDisk(change),
+  ]);
+}
+
+/** A database whose disk is full counts as failing a check, because it runs but refuses writes. */
+function ofDisk({ node, name, from, to }: AttributeChange): EventOf<"check-changed">[] {
+  const [old, now] = [fullDiskIn(name, from), fullDiskIn(name, to)];
+  const event = { kind: "check-changed", check: "service", node } as const;
+  if (now === null) return old ? [{ ...event, resource: old.resource, state: "passing" }] : [];
+  const miss = { code: "disk-full", detail: now.folder } as const;
+  return old ? [] : [{ ...event, resource: now.resource, state: "failing", miss }];
 }
 
 /** The addresses that the other nodes have ceased to reach, or reach again. */

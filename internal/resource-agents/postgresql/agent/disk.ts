@@ -8,8 +8,11 @@ import type { Space } from "./ports.ts";
 const FULL_PERCENT = { from: 90, until: 85 };
 /** On a small disk, a tenth is less than a few files of the log. */
 const LEAST_FREE_BYTES = 64 * 2 ** 20;
+/** File systems such as XFS refuse writes while they still show a few free blocks. */
+const UNUSABLE_BYTES = 2 ** 20;
 
 function percentOf({ freeBytes, usedBytes, usedInodes }: Space): number {
+  if (usedBytes > 0 && freeBytes < UNUSABLE_BYTES) return 100;
   return Math.floor(100 * Math.max(usedBytes / (usedBytes + freeBytes) || 0, usedInodes));
 }
 

@@ -105,8 +105,10 @@ async function fillPrimary(client: Client): Promise<void> {
     "it is not full",
   );
   await Bun.sleep(15_000);
-  await told(primary, /A disk of postgres is filling up/);
-  const { fix } = statusOn(primary)!.findings.find(({ kind }) => kind === "database-disk-fills")!;
+  await told(primary, /a disk of its primary is full|A disk of postgres is filling up/);
+  const { fix } = statusOn(primary)!.findings.find(({ kind }) =>
+    kind.startsWith("database-disk-"),
+  )!;
   ensure(fix !== "" || primaryOf(NODES) !== primary, "the status gives no command");
   console.log(`${fix}\n${on(primary, fix).out}`);
   await until("a switch", () => ![primary, undefined].includes(primaryOf(NODES)), LIMIT_S, 1000);

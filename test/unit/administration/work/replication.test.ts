@@ -10,6 +10,7 @@ import {
 import { unpackStatus } from "../../../../internal/engine/scheduler/mod.ts";
 import { type Element, parseXml } from "../../../../internal/foundations/xml/mod.ts";
 import { CHECKS, startedCluster } from "../../../../internal/reports/check/mod.ts";
+import type { ClusterCopy } from "../../../../internal/reports/forecast/mod.ts";
 import {
   type Facts,
   type Finding,
@@ -164,10 +165,15 @@ test.each([
 );
 
 /** ocf:muster:postgresql. node3 is in sync, and node2 has these attributes. */
-function database(attributes: Record<string, string>, hasPrimary = true): Facts {
+function database(
+  attributes: Record<string, string>,
+  hasPrimary = true,
+  change = (_copy: ClusterCopy) => {},
+): Facts {
   const cib = replicated(
     {
       event(copy) {
+        change(copy);
         copy.setAttribute("node3", "data-lag", "in-sync 0");
         for (const [name, value] of Object.entries(attributes))
           copy.setAttribute("node2", name, value);
@@ -232,6 +238,19 @@ test("what the agent has noticed about servers that work becomes findings with i
     "warning database-mistake node2: /etc/site.conf:2 invalid value",
     "warning database-slots-stay node2: barman",
     "notice database-needs-restart node2: shared_buffers",
+  ]);
+});
+
+test.each([
+  ["node1", "down", "critical database-disk-full", "pcs resource move data-clone node2 --promoted"],
+  ["node2", "running", "warning database-disk-fills", ""],
+] as const)("with a full disk on %s, the database is %s", (node, state, found, fix) => {
+  const now = database({ "data-lag": "in-sync 0" }, true, (copy) =>
+    copy.setAttribute(node, "data-disk-fills", "/db 100%"),
+  );
+  expect(now.services[0]!.state).toBe(state);
+  expect(judge(now).findings.map((each) => [`${each.severity} ${each.kind}`, each.fix])).toEqual([
+    [found, fix],
   ]);
 });
 

@@ -1,6 +1,9 @@
 /** A primary on node1 runs all the time, and is down for its clients while its commits wait. */
 import { expect, test } from "bun:test";
-import { attributeEvents } from "../../../../internal/engine/node/group/condition-events.ts";
+import {
+  attributeEvents,
+  checkEvents,
+} from "../../../../internal/engine/node/group/condition-events.ts";
 import { printXml } from "../../../../internal/foundations/xml/mod.ts";
 import { laneKey, observe } from "../../../../internal/reports/availability/mod.ts";
 import { ClusterCopy } from "../../../../internal/reports/forecast/mod.ts";
@@ -114,6 +117,21 @@ test("the engine records what the agent says of its commits, and no standby's la
     return [...attributeEvents(before, copy.cib)].map((event) => "state" in event && event.state);
   });
   expect(states).toEqual(["waiting", "served", "alone"]);
+});
+
+test("the engine records a full disk as a failing check, and no other share", () => {
+  const copy = new ClusterCopy(paperCluster({ resources: "" }), TIME);
+  const events = ["/db 93%", "/db 100%", "/wal 100%", "/db 99%", ""].map((share) => {
+    const before = copy.cib.clone();
+    copy.setAttribute("node1", "db-disk-fills", share);
+    return checkEvents(before, copy.cib).map(({ resource, state, miss }) => [
+      resource,
+      state,
+      miss,
+    ]);
+  });
+  const miss = { code: "disk-full", detail: "/db" } as const;
+  expect(events).toEqual([[], [["db", "failing", miss]], [], [["db", "passing", undefined]], []]);
 });
 
 test("the availability counts a wait once, wherever a node's record of it was saved", () => {

@@ -251,6 +251,11 @@ test("a disk is named from 90% on, even while the server does not start", async 
   Object.assign(world.node("b"), { server: null, refusesToStart: true });
   await world.pass(10_000);
   expect([await remarkAt(87), await remarkAt(84)]).toEqual(["/db/main 87%", ""]);
+  // XFS refuses writes while it still shows a few blocks.
+  expect([await remarkAt(99.9), await remarkAt(99.9999)]).toEqual([
+    "/db/main 99%",
+    "/db/main 100%",
+  ]);
 });
 
 test("a missing program is named with its package, and stops no database that works without it", async () => {
