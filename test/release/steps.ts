@@ -89,10 +89,13 @@ const ON_THE_HOST: Step[] = [
 
 const LONG_TESTS = withOriginals("long-tests", "env -u MUSTER_SHARED npm run --silent test:long");
 
-/** The rounds come one after the other. The queues of a round run beside each other, because steps on machines mostly wait. */
+/**
+ * The rounds come one after the other. The queues of a round run beside each other, because steps on machines mostly wait.
+ * The common test comes first, because its pairs are new with each commit, and so it is the likeliest to fail.
+ */
 export const GATE: Step[][][] = [
+  [[...labSteps("heavy"), LONG_TESTS]],
   [ON_THE_HOST, labSteps("examples"), labSteps("packages")],
-  [[LONG_TESTS, ...labSteps("heavy")]],
 ];
 
 const SIMULATIONS: Step[] = [
