@@ -1,6 +1,6 @@
 /** What a node knows of the times in which it could not see the cluster. Only the records of all nodes together decide. */
 import type { Message } from "../../foundations/messages/mod.ts";
-import { is, type Operation, ofPowerCut, reachedUntilMs } from "../timeline/mod.ts";
+import { engineStartsOf, is, type Operation, ofPowerCut, reachedUntilMs } from "../timeline/mod.ts";
 import { isWatched, type Scene } from "./scene.ts";
 import type { Condition } from "./spans.ts";
 
@@ -47,7 +47,7 @@ export class BlindTimes {
       .filter((line) => is(line, "check-changed"))
       .filter(({ event }) => event.check === "network" && event.node === facts.clock.node);
     // A new engine knows of no failing check, so it records no end of one.
-    const starts = facts.lines.filter((line) => is(line, "engine-started"));
+    const starts = engineStartsOf(facts);
     this.#unplugged = [...Map.groupBy(checks, ({ event }) => event.resource)].flatMap(
       ([resource, own]) =>
         own.flatMap(({ event, atMs }, at) => {

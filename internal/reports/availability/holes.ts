@@ -1,6 +1,7 @@
 /** The times in which each resource ran nowhere. The timeline knows those that it saw begin; the others are added here. */
 import { isUnreached } from "../../engine/health/mod.ts";
 import { say } from "../../foundations/messages/mod.ts";
+import { takesNoWrites } from "../status/mod.ts";
 import {
   type Downtime,
   downtimesOf,
@@ -160,7 +161,7 @@ function corrected(role: Role, holes: Hole[], operations: Operation[], scene: Sc
   const isUp =
     state.promotable && !role.promoted
       ? state.instances.length > 0
-      : state.serving && !state.commitsWait && !state.diskFull && !isUnreached(state.reach);
+      : state.serving && !takesNoWrites(state) && !isUnreached(state.reach);
   const over = holes.filter(({ toMs }) => Number.isFinite(toMs));
   if (isUp === (over.length === holes.length)) return holes;
   const unknown: Hole = { ...period, condition: UNKNOWN };

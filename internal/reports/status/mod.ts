@@ -34,7 +34,14 @@ export { nounOf } from "./resource-findings.ts";
 export { isEquipment, isSteady, monitorAddition, serves } from "./resources.ts";
 export { curedIn, resourcesDown } from "./resources-down.ts";
 export { withNodeNames } from "./ring-names.ts";
-export { judgedParts, nodesOf, partsOf, serviceState, stoppedBy } from "./services.ts";
+export {
+  judgedParts,
+  nodesOf,
+  partsOf,
+  serviceState,
+  stoppedBy,
+  takesNoWrites,
+} from "./services.ts";
 export { MachineQuestion, PortQuestion } from "./setup-questions.ts";
 export { predictSplit } from "./split.ts";
 export { leavesUnknown, partOf, VERDICT_CODES, verdictOf } from "./verdict.ts";

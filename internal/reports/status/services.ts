@@ -89,10 +89,15 @@ export function judgedParts(
   return { judged: rests ? programs : parts.filter(isWanted), rests };
 }
 
+/** A database that runs but takes no writes is down for its clients. */
+export function takesNoWrites({ commitsWait, diskFull }: ResourceState): boolean {
+  return commitsWait === true || diskFull === true;
+}
+
 /** A bundle serves while one of its replicas does. */
 function isUp(part: ResourceState, parts: readonly ResourceState[]): boolean {
   const { serving, ofReplica, agent, keptUnpromoted, instances } = part;
-  if (part.commitsWait || part.diskFull || part.reach?.state === "lost") return false;
+  if (takesNoWrites(part) || part.reach?.state === "lost") return false;
   if (serving || (keptUnpromoted === true && instances.length > 0)) return true;
   return ofReplica && parts.some((twin) => twin.agent === agent && twin.serving);
 }

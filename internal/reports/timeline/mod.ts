@@ -1,3 +1,4 @@
+export { engineStartsOf } from "./blind-spells.ts";
 export { changeHistory } from "./change-history.ts";
 export { type Decision, wasNotBegun } from "./decisions.ts";
 export { type Downtime, downtimesOf } from "./downtimes.ts";
