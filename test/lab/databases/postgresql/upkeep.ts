@@ -105,13 +105,14 @@ async function fillPrimary(client: Client): Promise<void> {
     "it is not full",
   );
   await Bun.sleep(15_000);
-  await told(primary, /a disk of its primary is full|A disk of postgres is filling up/);
-  const { fix } = statusOn(primary)!.findings.find(({ kind }) =>
-    kind.startsWith("database-disk-"),
-  )!;
-  ensure(fix !== "" || primaryOf(NODES) !== primary, "the status gives no command");
-  console.log(`${fix}\n${on(primary, fix).out}`);
-  await until("a switch", () => ![primary, undefined].includes(primaryOf(NODES)), LIMIT_S, 1000);
+  const hasSwitched = (): boolean => ![primary, undefined].includes(primaryOf(NODES));
+  const fix = (): string | undefined =>
+    statusOn(primary)?.findings.find(({ kind }) => kind === "database-disk-full")?.fix;
+  // A server that cannot write its log crashes, and is replaced without a command.
+  await until("a command for the full disk", () => hasSwitched() || Boolean(fix()), LIMIT_S, 1000);
+  const command = fix();
+  if (command) console.log(`${command}\n${on(primary, command).out}`);
+  await until("a switch", hasSwitched, LIMIT_S, 1000);
   await client.writes(LIMIT_S);
   must(primary, `rm ${filler}`);
   resizeDisk(primary);
