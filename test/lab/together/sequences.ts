@@ -70,7 +70,7 @@ export function singles(cluster: Cluster, seed: string | undefined): Sequence[] 
 export const nameOf = (sequence: { event: Event }[]): string =>
   sequence.map(({ event }) => event.name).join(",");
 
-/** All ordered pairs of different events in the seed's order, with those that have `run` at the end. */
+/** All ordered pairs of different events in an order that is drawn for each cluster, with those that have `run` at the end. */
 export function pairs(cluster: Cluster, seed: string, run: ReadonlySet<string>): Sequence[] {
   const events = eventsOf(cluster);
   const all = events.flatMap((first) =>
@@ -78,7 +78,7 @@ export function pairs(cluster: Cluster, seed: string, run: ReadonlySet<string>):
       .filter((second) => second !== first)
       .map((second) => ({ first, second, name: nameOf([{ event: first }, { event: second }]) })),
   );
-  return shuffled(all, seed, ({ name }) => name)
+  return shuffled(all, `${seed} ${cluster.name}`, ({ name }) => name)
     .sort((a, b) => Number(run.has(a.name)) - Number(run.has(b.name)))
     .map(({ first, second, name }) => [
       drawn(first, cluster, `${seed} ${name}`, 0),

@@ -73,6 +73,11 @@ describe("sequences", () => {
     const all = namesOf([]);
     expect(namesOf(all.slice(0, 5))).toEqual([...all.slice(5), ...all.slice(0, 5)]);
   });
+
+  test("one seed draws other pairs for each cluster", () => {
+    const first = CLUSTERS.slice(0, 4).flatMap((each) => pairs(each, "7", new Set()).slice(0, 4));
+    expect(new Set(first.map(nameOf)).size).toBe(16);
+  });
 });
 
 describe("the judge", () => {
