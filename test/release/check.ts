@@ -5,11 +5,12 @@
  *   npm run release-check -- --rotate MINUTES   runs the slow steps for that long, the oldest first
  *   npm run release-check -- --rotation         prints when each slow step has last passed
  */
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
 import { $ } from "bun";
 import { choose } from "../lab/harness/checks.ts";
 import { LAB_DIR } from "../lab/harness/machines.ts";
+import { RUNS } from "../lab/together/record.ts";
 import { inTurn, RECORD, readPasses, recordRun, rotationTable, twoAtATime } from "./rotation.ts";
 import { endSteps, runStep } from "./run-steps.ts";
 import { type Step, withSeedsOf } from "./step.ts";
@@ -34,9 +35,11 @@ const chosen = names.length > 0 ? choose([BUILD, ...GATE.flat(2), ...ROTATION], 
 const isOneSlowStep = chosen.length === 1 && ROTATION.includes(chosen[0]!);
 const first = isOneSlowStep ? [BUILD] : [BUILD, PREPARE];
 const minutes = (sinceMs = 0): number => Math.ceil((performance.now() - sinceMs) / 60_000);
-/** The rotation's record changes while the steps run, and is committed afterwards. */
+/** These change while the slow steps run, and are committed afterwards. */
+const RECORDS = [RECORD, relative(".", RUNS)];
+const NOT_RECORDS = RECORDS.map((file) => `:!${file}`);
 const state = async (): Promise<string> =>
-  (await $`git rev-parse HEAD; git status --porcelain -- . ${`:!${RECORD}`}`.text()).trim();
+  (await $`git rev-parse HEAD; git status --porcelain -- . ${NOT_RECORDS}`.text()).trim();
 const commit = await state();
 
 async function requireCommit(): Promise<void> {
@@ -91,4 +94,5 @@ const what =
 console.log(`\n${what} has ${process.exitCode ? "FAILED" : "passed"} after ${minutes()} min.`);
 for (const { name, outsideData } of chosen)
   if (outsideData?.()) console.log(`The optional step ${name} was not run.`);
-if (chosen.some((step) => ROTATION.includes(step))) console.log(`Commit ${RECORD}.`);
+if (chosen.some((step) => ROTATION.includes(step)))
+  console.log(`Commit the changes of ${RECORDS.join(" and ")}.`);

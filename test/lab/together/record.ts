@@ -6,9 +6,9 @@ import { CLUSTERS, type Cluster } from "./clusters.ts";
 import { eventsOf } from "./events.ts";
 
 /** One line for each: the cluster, and two events with a comma, or one event and the release that has passed it. */
-const FILE = join(import.meta.dir, "run.txt");
+export const RUNS = join(import.meta.dir, "run.txt");
 
-const lines = (): string[] => readFileSync(FILE, "utf8").split("\n").filter(Boolean);
+const lines = (): string[] => readFileSync(RUNS, "utf8").split("\n").filter(Boolean);
 
 export function recordedOn({ name }: Cluster): Set<string> {
   const own = lines()
@@ -19,7 +19,7 @@ export function recordedOn({ name }: Cluster): Set<string> {
 
 export function record({ name }: Cluster, events: string): void {
   const line = events.includes(",") ? `${name} ${events}` : `${name} ${events} ${version}`;
-  writeFileSync(FILE, `${[...new Set([...lines(), line])].sort().join("\n")}\n`);
+  writeFileSync(RUNS, `${[...new Set([...lines(), line])].sort().join("\n")}\n`);
 }
 
 /** A line for each cluster. An event that is gone does not count. */
