@@ -357,7 +357,10 @@ async function pair(): Promise<void> {
   setUpByGuide(nodes);
   await inSync(nodes, LIMIT_S);
   must("node1", "pcs resource update postgres synchronous=false --wait");
-  must("node1", "pcs resource move postgres-clone node1 --promoted || true");
+  // The restart may have promoted either node, and a switch is refused until the standby is in sync.
+  await inSync(nodes, LIMIT_S);
+  if (primaryOf(nodes) !== "node1")
+    shown("node1", "pcs resource move postgres-clone node1 --promoted");
   await inSync(nodes, LIMIT_S);
   for (const node of nodes) {
     must(node, "echo 'host postgres app samenet trust' >>/var/lib/pgsql/17/data/pg_hba.conf");
