@@ -106,7 +106,11 @@ const SIMULATIONS: Step[] = [
     name,
     command: `npm run --silent sim -- ${words} --rate --from ${FIRST_SEED}`,
   })),
-  { name: "enumeration", command: "bun test/simulator/programs/enumerate.ts" },
+  // All clusters together would outlast the limit of a step.
+  ...["pair", "three", "remote"].map((cluster) => ({
+    name: `enumeration-${cluster}`,
+    command: `bun test/simulator/programs/enumerate.ts --cluster ${cluster}`,
+  })),
   {
     name: "database-simulation",
     command: `bun test/simulator/programs/enumerate.ts --hours 100 --from ${FIRST_SEED}`,
