@@ -146,7 +146,7 @@ function serviceCount({ services, quorate }: Overview): string {
   return `${serving.length} of ${wanted.length} services serve`;
 }
 
-function serviceTable({ services, quorate }: Overview): Cell[][] {
+function serviceTable({ services, resources, quorate }: Overview): Cell[][] {
   const rows = services.map((service): Cell[] => {
     const { name, state, servesOn, addresses, managed } = service;
     const on: Cell =
@@ -159,7 +159,10 @@ function serviceTable({ services, quorate }: Overview): Cell[][] {
     const shown = addresses.map(({ id, ip, nodes }) =>
       isSpread ? `${ip ?? id} (${nodes.join(", ") || "stopped"})` : (ip ?? id),
     );
-    const remark: Cell = { text: managed ? "" : "not managed", tone: "notice" };
+    const timer = resources.find(({ id, jobs }) => jobs && service.resources.includes(id));
+    const remark: Cell = managed
+      ? ((timer && jobCell(timer)) ?? { text: "" })
+      : { text: "not managed", tone: "notice" };
     return [{ text: name }, on, { text: shown.join(", ") }, { text: copiesText(service) }, remark];
   });
   const head = ["service", "on", "address", "copies", ""].map((text) => ({ text }));

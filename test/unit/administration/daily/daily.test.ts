@@ -363,3 +363,15 @@ test("the status lists the services with their nodes and addresses", () => {
     ["db", PRIMARY, "10.0.0.9", "2 standbys"],
   ]);
 });
+
+test("a service's row says whether the job of its timer runs", () => {
+  const overview = judge(new Paper().now().facts);
+  const { resources } = overview.services.find(({ name }) => name === "shop")!;
+  overview.resources.find(({ id }) => id === resources.at(-1))!.jobs = [
+    { node: SHOP, unit: "billing.service", isRunning: true, hasFailed: false },
+  ];
+  const lines = terminalLines(overview, { columns: 80, rows: 99, color: false }, ["services"]);
+  expect(lines.filter((line) => line.endsWith("  billing.service is running"))).toEqual([
+    expect.stringMatching(/^shop /),
+  ]);
+});
