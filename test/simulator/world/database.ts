@@ -4,7 +4,7 @@
  */
 import { drainMicrotasks } from "bun:jsc";
 import type { LocalAnswer } from "../../../internal/engine/node/mod.ts";
-import { ExitCode } from "../../../internal/foundations/base/mod.ts";
+import { ExitCode, Ocf } from "../../../internal/foundations/base/mod.ts";
 import type { callEngine } from "../../../internal/host/clients/mod.ts";
 import { clusterOf } from "../../../internal/host/postgresql/cluster.ts";
 import { toldBy } from "../../../internal/host/postgresql/instance.ts";
@@ -165,7 +165,12 @@ export class Database extends Servers<DatabaseHost> {
 
   readonly #run: RealAgent = (node, { action, env }, done) => {
     const { process, code } = this.node(node).run(action, toldBy(env));
-    void code.then(done);
+    void code.then((rc) => {
+      // On a node in maintenance, no stop follows the death of a primary.
+      if (action === "monitor" && rc === Ocf.notRunning && !this.node(node).server)
+        this.#cluster.world.kill(node, POSTGRES);
+      done(rc);
+    });
     this.#cluster.queue.after(0, drainMicrotasks, true);
     return () => process.kill();
   };
