@@ -87,6 +87,10 @@ export function clusterOf(self: string, ask: Ask = callEngine): Cluster {
     },
     members: async () =>
       (await knownNodes(ask)).flatMap(({ name, member }) => (member ? name : [])),
+    membersWithoutEngine: async () =>
+      (await knownNodes(ask)).flatMap(({ name, member, engine }) =>
+        member && !engine ? name : [],
+      ),
     async peers() {
       // The cluster expects a node to be down once it has been fenced or has left in order, and until it joins again.
       const down = await query(ask, "/cib/status/node_state[@expected='down']", "node_state");

@@ -7,7 +7,8 @@
  * 3. Only a *voter* counts as present: a node whose whole log came from the cluster's primaries (`origin.ts`).
  * 4. Of the voters, the one with the newest timeline and the longest log has all those commits. Logs of one timeline have one
  *    writer, so the longer contains the shorter. A newer timeline began with all that was acknowledged before it, by this same
- *    argument. That needs numbers that only grow, so a promotion is recorded before it begins, and takes an unused number.
+ *    argument. That needs numbers that only grow, so a promotion is recorded before it begins, on at least half of the nodes,
+ *    and takes an unused number.
  * 5. A primary that may go on alone has commits that no standby has, and an absent node's record does not show that. So only
  *    a standby that the primary still vouched for may take its place (internal/safety.md).
  *
@@ -25,6 +26,11 @@ export interface Situation {
   instances: number;
   /** Half of the nodes can have quorum through an arbitrator. After a boot, they may not know of a promotion in the other half. */
   isRecordCurrent: boolean;
+  /**
+   * Fewer than half of the nodes have an engine, and these only lend their votes. A promotion would be recorded where a later
+   * majority need not find it. That majority would use the timeline's number again, or go on with the old timeline.
+   */
+  awaitedEngines?: readonly string[];
   /** Where the last primary's shutdown checkpoint begins, if it has told the others. */
   endedAt: number | null;
   /** The standbys that were in sync when their primary went; with `when-possible`, those that it vouched for. */
@@ -62,7 +68,7 @@ export interface Election {
 
 /** The verdict for one node. `isOrdered`: the administrator has ordered its promotion. */
 export function elect(own: Position, situation: Situation, isOrdered: boolean): Election {
-  const election = weighWithoutFailed(situation);
+  const election = onceRecordable(weighWithoutFailed(situation), situation);
   const { verdict, best } = election;
   const isBest = best.includes(own.node);
   if (verdict === "proven" || verdict === "unproven") {
@@ -78,6 +84,12 @@ export function elect(own: Position, situation: Situation, isOrdered: boolean): 
   if (!isOrdered) return election;
   if (own.kind === "empty" && verdict !== "several") return { ...election, verdict: "create" };
   return hasData(own) ? chosen("unproven", [own]) : election;
+}
+
+function onceRecordable(election: Election, { awaitedEngines = [] }: Situation): Election {
+  const isDecided = election.verdict === "proven" || election.verdict === "unproven";
+  if (!isDecided || awaitedEngines.length === 0) return election;
+  return { ...election, verdict: "waiting", needed: [...awaitedEngines] };
 }
 
 /** A promotion that has failed, perhaps on a full disk, may fail again. So the others go first if they can do without that node. */

@@ -308,6 +308,8 @@ export interface Cluster {
   saveProperty(name: string, value: string): Promise<void>;
   /** The nodes of this partition. */
   members(): Promise<string[]>;
+  /** Those of them that vote, but have no engine, and so no copy of the present configuration. */
+  membersWithoutEngine(): Promise<string[]>;
   /** All other nodes. */
   peers(): Promise<Peer[]>;
   /** False if the cluster does not say so at once. */

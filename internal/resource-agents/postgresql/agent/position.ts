@@ -77,11 +77,11 @@ export async function readSituation(
   record: Promotion | null,
   positions: Position[],
 ): Promise<Situation> {
-  const [seen, ended, witnesses, present] = await Promise.all([
+  const [seen, ended, witnesses, engines] = await Promise.all([
     published(db, "has-seen-primary"),
     published(db, "ended"),
     readWitnesses(db),
-    db.cluster.members(),
+    readEngines(db),
   ]);
   // Only an instance that still runs cannot have missed a later promotion. A primary that was cut off has also told its lost
   // standbys, and that value outlasts its own stop.
@@ -89,17 +89,27 @@ export async function readSituation(
     const [timeline, lsn] = ended.get(node)?.split(" ").map(Number) ?? [];
     return timeline === record?.timeline ? (lsn ?? []) : [];
   });
-  const nodeCount = db.cluster.configuredNodes().length || Infinity;
   return {
     record,
     positions,
     instances: db.instances,
-    isRecordCurrent: seen.size > 0 || 2 * present.length > nodeCount,
+    isRecordCurrent: seen.size > 0 || engines.areMajority,
+    awaitedEngines: engines.awaited,
     endedAt: ends.length === 0 ? null : Math.max(...ends),
     witnesses,
     isSwitch: false,
     synchronous: db.synchronous,
   };
+}
+
+/** Only a node with an engine has the record. For `awaited`, see `Situation.awaitedEngines`. */
+export async function readEngines({
+  cluster,
+}: Instance): Promise<{ areMajority: boolean; awaited: string[] }> {
+  const [members, without] = await Promise.all([cluster.members(), cluster.membersWithoutEngine()]);
+  const count = members.filter((node) => !without.includes(node)).length;
+  const half = (cluster.configuredNodes().length || Infinity) / 2;
+  return { areMajority: count > half, awaited: count < half ? without : [] };
 }
 
 async function readWitnesses(db: Instance): Promise<string[]> {

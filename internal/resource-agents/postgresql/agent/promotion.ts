@@ -16,7 +16,13 @@ import {
 } from "./attributes.ts";
 import { skipTimelinesBefore, timelineName, writeMark } from "./data.ts";
 import { Failure, type Instance, tolerate, until } from "./instance.ts";
-import { type Progress, positionsOf, readProgress, readSituation } from "./position.ts";
+import {
+  type Progress,
+  positionsOf,
+  readEngines,
+  readProgress,
+  readSituation,
+} from "./position.ts";
 import { isRunning, startRejoining, stopRejoining, stopServer } from "./processes.ts";
 import { expectPromotion } from "./rejoin.ts";
 import { markStoppedData, resumePrimary, startStandby } from "./server.ts";
@@ -141,6 +147,7 @@ export async function promote(db: Instance): Promise<void> {
   const announce = async (): Promise<void> => {
     if (way === "outside") await saveAdopted(db, record);
     await saveRecord(db, record);
+    if (!resumes) await ensureRecordIsShared(db, previous);
     await writeMark(db, { role: "leads", timeline, ...(resumes && { resuming: true }) });
   };
   // A slot is no reason for a promotion to fail.
@@ -158,6 +165,15 @@ export async function promote(db: Instance): Promise<void> {
   // Commits wait for a standby, so the standbys should not wait for the first monitor. That repeats both steps.
   if (previous?.system !== record.system) await tolerate(db, createRole(db));
   await tolerate(db, publish(db, "position", `${timeline} primary`));
+}
+
+/** The engine of a primary that shuts down exits just while its successor is elected. */
+async function ensureRecordIsShared(db: Instance, previous: Promotion | null): Promise<void> {
+  const { awaited } = await readEngines(db);
+  if (awaited.length > 0 && !(await isOrdered(db, "promote", previous)))
+    throw new Failure(
+      `the cluster has stopped on ${awaited.join(", ")}, so too few nodes would know of this promotion`,
+    );
 }
 
 /**

@@ -1,7 +1,12 @@
 /** The fixed part of the enumeration: the pairs of common events on the default pair, the short sequences around a cut, and each event beside a remote node. */
 import { expect, test } from "bun:test";
 import { cibOf } from "../../world/enumeration/clusters.ts";
-import { aroundACut, pairs, printSequence } from "../../world/enumeration/sequences.ts";
+import {
+  aroundACut,
+  pairs,
+  parseSequence,
+  printSequence,
+} from "../../world/enumeration/sequences.ts";
 import { trySequence } from "../../world/enumeration/trial.ts";
 
 const singles: typeof pairs = function* (cluster, isQuick) {
@@ -25,4 +30,22 @@ test.each([
     expect(failed).toEqual([]);
   },
   900_000,
+);
+
+test.each([
+  [
+    "a promotion by the only engine, on a vote of a node without one, loses no later commit",
+    "remote 107834725 stop-engine:node3@0-120 kill-ring:node1@11 shutdown:node2@41-161 cut-ring:node1@101-221 stop-engine:node2@221-224",
+  ],
+  [
+    "a primary that has died in maintenance is not taken for a second one",
+    "three 1 maintenance:node2@0-120 kill-service:node2@10 stop-cluster:node2@20-30",
+  ],
+])(
+  "%s",
+  async (_, words) => {
+    const sequence = parseSequence(words.split(" "));
+    expect(trySequence(sequence, await cibOf(sequence.cluster)).grave).toEqual([]);
+  },
+  120_000,
 );

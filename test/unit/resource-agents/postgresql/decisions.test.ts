@@ -210,6 +210,13 @@ test("an order ends the wait, but does not pass over a node with more data", () 
   expect(verdict(record, ["a used 7 4 90 4", "b used 7 4 99 4"], { ordered: true })).toBe("behind");
 });
 
+test("a promotion that too few nodes would record waits for an engine, or for an order", () => {
+  const [record, own] = ["7 4 c 2 sync a,c", ["a used 7 4 90 4"]];
+  expect(verdict(record, own)).toBe("proven");
+  expect(verdict(record, own, { awaitedEngines: ["c"] })).toBe("waiting c");
+  expect(verdict(record, own, { awaitedEngines: ["c"], ordered: true })).toBe("unproven");
+});
+
 test("a planned switch needs the whole log of the demoted primary", () => {
   const standbys = ["a used 7 4 90 4", "b used 7 4 90 4", "c starting 0 0 0 4"];
   expect(verdict(THREE, standbys, { isSwitch: true })).toBe("waiting c");

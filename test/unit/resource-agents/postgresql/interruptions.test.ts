@@ -144,3 +144,19 @@ for (const [name, scene] of Object.entries(SCENES))
         if (!byPowerCut || !/asRoot\.\w+ \/run\//.test(step))
           await interrupt(scene, at, byPowerCut);
     });
+
+test("no timeline begins if the only other engine has stopped since the election", async () => {
+  const world = await World.running();
+  const primary = world.primary!;
+  const standbys = world.nodes.filter((node) => node !== primary);
+  primary.powerOff();
+  const hasStood = (node: Node): boolean =>
+    node.disk.paths.some((path) => path.endsWith("/elected"));
+  await world.until("the election", () => standbys.some(hasStood));
+  const other = standbys.find((node) => !hasStood(node))!;
+  other.hasEngine = false;
+  await world.pass(30_000);
+  expect(world.primary?.name).toBeUndefined();
+  other.hasEngine = true;
+  await world.untilWrites();
+});

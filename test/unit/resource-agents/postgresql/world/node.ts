@@ -30,6 +30,7 @@ export class Node extends Host {
   isOn = true;
   isCutOff = false;
   isFenced = false;
+  hasEngine = true;
   /** Its server's port is out of reach. */
   isBlocked = false;
   /** Of its instance, as the cluster knows it. */
@@ -117,6 +118,8 @@ function clusterOf(node: Node): Cluster {
     property: async (name) => node.configuration.values.get(name) ?? "",
     saveProperty: async (name, value) => node.configure(name, value),
     members: async () => node.side.map(({ name }) => name),
+    membersWithoutEngine: async () =>
+      node.side.flatMap(({ name, hasEngine }) => (hasEngine ? [] : name)),
     peers: async () =>
       world.nodes
         .filter((each) => each !== node)
