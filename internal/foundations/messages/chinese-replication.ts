@@ -109,6 +109,8 @@ export const CHINESE_REPLICATION: Record<keyof typeof ENGLISH_REPLICATION, strin
     "该节点的数据库可以读取，请先保存所需数据。随后此命令会用主库的数据替换它的数据；参见 'muster help database'。",
   "promotion-waits.text": "{subject} 正在等待所有节点报告各自的数据",
   "promotion-waits.needed": "{subject} 正在等待 {needed}，那里可能有在场节点都没有的提交",
+  "promotion-waits.engine": "{subject} 正在等待集群在 {node} 上启动",
+  "promotion-waits.start": "{node} 上只有 Corosync 在运行。请启动其余部分。",
   "promotion-waits.either": "{first} 或 {second}",
   "promotion-waits.several": "{subject} 的各节点上是不同的数据库",
   "promotion-waits.next":

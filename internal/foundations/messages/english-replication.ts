@@ -122,6 +122,8 @@ export const ENGLISH_REPLICATION = {
   "promotion-waits.text": "{subject} waits until all its nodes have reported their data",
   "promotion-waits.needed":
     "{subject} waits for {needed}, which may have commits that no node here has",
+  "promotion-waits.engine": "{subject} waits for the cluster to start on {node}",
+  "promotion-waits.start": "Only Corosync runs on {node}. Start the rest.",
   "promotion-waits.either": "{first} or {second}",
   "promotion-waits.several": "The nodes of {subject} have different databases",
   "promotion-waits.next":

@@ -173,6 +173,12 @@ function toRejoin(subject: string, { node, hindrance }: Replica): Finding[] {
   return [{ ...found, ...worded(text, say("replica-waits.next")), nodes: [node] }];
 }
 
+function runsOnlyRing(node: string, { ring, nodes }: Facts): boolean {
+  const state = nodes.find(({ name }) => name === node)?.state;
+  const isInRing = ring?.members.some(({ name }) => name === node) === true;
+  return isInRing && (state === "offline" || state === "joining");
+}
+
 /** The order to promote can lose commits, so it is only named, and is not the finding's command. */
 function toPromote(subject: string, { node, hindrance }: Replica, facts: Facts): Finding[] {
   const { step, timeline, needed = [] } = hindrance ?? {};
@@ -184,6 +190,16 @@ function toPromote(subject: string, { node, hindrance }: Replica, facts: Facts):
     return [{ ...found, ...worded(text, say("promotion-waits.choose", { order })) }];
   }
   if (needed.length === 0) return [found];
+  const stopped = needed.find((name) => runsOnlyRing(name, facts));
+  if (stopped !== undefined) {
+    const start = finding("promotion-waits", subject, ["cluster", "start", stopped]);
+    const words = { subject, node: stopped };
+    const texts = worded(
+      say("promotion-waits.engine", words),
+      say("promotion-waits.start", { node: stopped }),
+    );
+    return [{ ...start, ...texts, nodes: needed }];
+  }
   const text = say("promotion-waits.needed", { subject, needed: anyOf(needed) });
   const promote = shell`pcs node attribute ${node} ${order}`;
   // With synchronous=true, each commit would wait for a standby that does not exist.

@@ -100,6 +100,8 @@ const FORMATS = {
       return [promotionText(before), promotionText(next), way === "promotes" ? "" : way].join("\n");
     },
   ),
+  /** At the election, enough nodes had an engine to record a promotion. */
+  "had-engines": FLAG,
   promoted: FLAG,
   /** Where the primary's log ended at the last monitors. */
   positions: {

@@ -81,7 +81,7 @@ export async function readSituation(
     published(db, "has-seen-primary"),
     published(db, "ended"),
     readWitnesses(db),
-    readEngines(db),
+    readEngines(db, record),
   ]);
   // Only an instance that still runs cannot have missed a later promotion. A primary that was cut off has also told its lost
   // standbys, and that value outlasts its own stop.
@@ -102,14 +102,25 @@ export async function readSituation(
   };
 }
 
-/** Only a node with an engine has the record. For `awaited`, see `Situation.awaitedEngines`. */
-export async function readEngines({
-  cluster,
-}: Instance): Promise<{ areMajority: boolean; awaited: string[] }> {
+/**
+ * Only a node with an engine has the record. One that is there only for its vote, and never runs the database, counts like the
+ * arbitrator of a pair: a promotion can do without its engine. For `awaited`, see `Situation.awaitedEngines`.
+ */
+export async function readEngines(
+  { cluster, instances }: Instance,
+  record: Promotion | null,
+): Promise<{ areMajority: boolean; areEnough: boolean; awaited: string[] }> {
   const [members, without] = await Promise.all([cluster.members(), cluster.membersWithoutEngine()]);
-  const count = members.filter((node) => !without.includes(node)).length;
-  const half = (cluster.configuredNodes().length || Infinity) / 2;
-  return { areMajority: count > half, awaited: count < half ? without : [] };
+  const nodeCount = cluster.configuredNodes().length || Infinity;
+  const stopped = without.filter(
+    (node) => instances >= nodeCount || record?.holders.includes(node),
+  );
+  const areEnough = 2 * (members.length - stopped.length) >= nodeCount;
+  return {
+    areMajority: 2 * (members.length - without.length) > nodeCount,
+    areEnough,
+    awaited: areEnough ? [] : stopped,
+  };
 }
 
 async function readWitnesses(db: Instance): Promise<string[]> {

@@ -87,6 +87,7 @@ async function stand(
     return votes.length === active.length;
   };
   await until(db, haveAllVoted, VOTING_MS);
+  db.notes.set("had-engines", (await readEngines(db, record)).areEnough);
   const situation = {
     ...(await readSituation(db, record, votes)),
     isSwitch: notified.demote.some(stays),
@@ -167,12 +168,11 @@ export async function promote(db: Instance): Promise<void> {
   await tolerate(db, publish(db, "position", `${timeline} primary`));
 }
 
-/** The engine of a primary that shuts down exits just while its successor is elected. */
+/** The engine of a primary that shuts down exits just while its successor is elected. And any node can be lost then. */
 async function ensureRecordIsShared(db: Instance, previous: Promotion | null): Promise<void> {
-  const { awaited } = await readEngines(db);
-  if (awaited.length > 0 && !(await isOrdered(db, "promote", previous)))
+  if (db.notes.get("had-engines") && !(await readEngines(db, previous)).areEnough)
     throw new Failure(
-      `the cluster has stopped on ${awaited.join(", ")}, so too few nodes would know of this promotion`,
+      "a node has left since the election, so too few would know of this promotion",
     );
 }
 

@@ -289,6 +289,23 @@ test("a primary that has gone on alone is a notice, since its standby has a find
   expect(judge(now).findings).toMatchObject([{ kind: "database-alone", severity: "notice" }]);
 });
 
+test("a database that waits for a node with only Corosync offers to start the cluster there", () => {
+  const now = database({ "data-state": "waiting 5 node3" }, false);
+  now.nodes[2]!.state = "offline";
+  now.ring = {
+    votes: { expected: 3, highestExpected: 3, total: 2, needed: 2 },
+    flags: [],
+    members: [{ name: "node3" }],
+    links: [],
+  } as unknown as Facts["ring"];
+  const found = judge(now).findings.find(({ kind }) => kind === "promotion-waits")!;
+  expect([found.text, found.fix, found.lastResort]).toEqual([
+    "data waits for the cluster to start on node3, which keeps fs down",
+    "pcs cluster start node3",
+    undefined,
+  ]);
+});
+
 test("a database that waits names the nodes, and offers no command that loses commits", () => {
   const { findings } = judge(database({ "data-state": "waiting 5 node1,node3" }, false));
   expect(findings[0]).toMatchObject({ kind: "promotion-waits", command: [] });

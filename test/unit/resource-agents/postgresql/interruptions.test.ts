@@ -1,5 +1,8 @@
 /** A rejoin, a copy, a promotion and a pair's change of mode are interrupted before each of their steps. No command is typed. */
 import { expect, test } from "bun:test";
+import { readEngines } from "../../../../internal/resource-agents/postgresql/agent/position.ts";
+import type { Instance } from "../../../../internal/resource-agents/postgresql/mod.ts";
+import { parsePromotion } from "./rules.ts";
 import type { Node } from "./world/node.ts";
 import { TABLESPACE } from "./world/postgres.ts";
 import { World } from "./world/world.ts";
@@ -145,18 +148,45 @@ for (const [name, scene] of Object.entries(SCENES))
           await interrupt(scene, at, byPowerCut);
     });
 
-test("no timeline begins if the only other engine has stopped since the election", async () => {
-  const world = await World.running();
-  const primary = world.primary!;
-  const standbys = world.nodes.filter((node) => node !== primary);
-  primary.powerOff();
-  const hasStood = (node: Node): boolean =>
-    node.disk.paths.some((path) => path.endsWith("/elected"));
-  await world.until("the election", () => standbys.some(hasStood));
-  const other = standbys.find((node) => !hasStood(node))!;
-  other.hasEngine = false;
-  await world.pass(30_000);
-  expect(world.primary?.name).toBeUndefined();
-  other.hasEngine = true;
-  await world.untilWrites();
-});
+test.each(["stopped", "lost"])(
+  "no timeline begins if the only other engine is %s just after the election",
+  async (how) => {
+    const world = await World.running();
+    const primary = world.primary!;
+    const standbys = world.nodes.filter((node) => node !== primary);
+    primary.powerOff();
+    const hasStood = (node: Node): boolean =>
+      node.disk.paths.some((path) => path.endsWith("/elected"));
+    await world.until("the election", () => standbys.some(hasStood));
+    const elected = standbys.find(hasStood)!;
+    const other = standbys.find((node) => node !== elected)!;
+    if (how === "lost") other.powerOff();
+    else other.hasEngine = false;
+    const histories = () => elected.disk.paths.filter((path) => path.endsWith(".history"));
+    const before = histories();
+    await world.pass(3_000);
+    expect(histories()).toEqual(before);
+    other.hasEngine = true;
+    if (how === "lost") world.bringBack(other);
+    await world.untilWrites();
+  },
+);
+
+test.each([
+  [2, []],
+  [3, ["c"]],
+])(
+  "with %i instances, the primary b is lost, and c only votes: a awaits %j",
+  async (instances, awaited) => {
+    const cluster = {
+      members: async () => ["a", "c"],
+      membersWithoutEngine: async () => ["c"],
+      configuredNodes: () => ["a", "b", "c"],
+    };
+    const db = { cluster, instances } as unknown as Instance;
+    expect(await readEngines(db, parsePromotion("7 4 b 2 sync a,b"))).toMatchObject({
+      areMajority: false,
+      awaited,
+    });
+  },
+);
