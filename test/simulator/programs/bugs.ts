@@ -270,6 +270,14 @@ export const BUGS: readonly Bug[] = [
     file: "foundations/cib/operation.ts",
     from: 'root.set("epoch", String(now.epoch + 1)).set("num_updates", "0");',
     to: 'root.set("epoch", String(now.epoch)).set("num_updates", "0");',
+    // The list of changes would choose the right copy without the version.
+    also: [
+      {
+        file: "engine/node/group/winning-copy.ts",
+        from: "newest(withoutOutdated(",
+        to: "newest((",
+      },
+    ],
     kinds: ["outdated-disk"],
     faults: 1,
     says: "is lost",
