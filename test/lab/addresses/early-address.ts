@@ -219,6 +219,27 @@ function onThree(name: string, run: () => Promise<unknown>): Check {
   };
 }
 
+/** The nodes try each other's addresses, for which the kernel asks the network too. That looks like the cluster's own questions. */
+function withoutTries(run: () => Promise<unknown>): () => Promise<void> {
+  return async () => {
+    setOnAddresses("reach-port=none");
+    // The kernel confirms a neighbour five seconds after its last use.
+    await Bun.sleep(15_000);
+    try {
+      await run();
+    } finally {
+      setOnAddresses("reach-port=");
+    }
+  };
+}
+
+function setOnAddresses(setting: string): void {
+  must(
+    "node2",
+    `for id in $(crm_resource --list-raw | grep address); do pcs resource meta $id ${setting}; done`,
+  );
+}
+
 function shift(node: string, offset: string | null): void {
   const setting = `[Service]\nEnvironment=LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1 FAKETIME=${offset} FAKETIME_DONT_FAKE_MONOTONIC=1\n`;
   for (const unit of ["corosync", "pacemaker"])
@@ -242,36 +263,41 @@ async function upgrade(): Promise<void> {
   await roll("node2");
   await lose("power loss", "node1", [20, FENCING_S + 3]);
   // The manual advises against the new rule at this time, but it must do no harm.
-  const early = (value: string): string =>
-    must(
-      "node2",
-      `for id in $(crm_resource --list-raw | grep ^address); do pcs resource meta $id requires=${value}; done`,
-    );
-  early("quorum");
+  setOnAddresses("requires=quorum");
   for (const victim of ["node1", "node2"]) await lose("power loss", victim, [1, EARLY_S]);
-  early("");
+  setOnAddresses("requires=");
   await roll("node1 node3");
-  const offers = on("node1", "muster check --timeout 120").out.match(/pcs .* requires=quorum/g);
-  ensure(offers?.length === addresses.length, "the check does not offer the new rule");
-  must("node1", offers.join(" && "));
+  const { out } = on("node1", "muster check --timeout 120");
+  const [, example] = /(muster example .*) \| muster diff -/.exec(out) ?? [];
+  ensure(
+    example !== undefined && out.includes("requires=quorum"),
+    `the check does not offer the new rule:\n${out}`,
+  );
+  must("node1", `${example} | muster apply - --yes --wait`);
   await lose("power loss", "node1", [1, EARLY_S]);
 }
 
 const CHECKS: Check[] = [
   onThree("three", () => eachLoss(EARLY_S)),
-  onThree("planned", () =>
-    trial("standby", "node1", { outageS: [0, 0.7] }, async ({ neighbour, sinceS }) => {
-      must("node1", "pcs node standby --wait=60 && pcs node unstandby");
-      ensure(neighbour.packets("question", sinceS).length === 0, "a planned move has asked");
+  onThree(
+    "planned",
+    withoutTries(() =>
+      trial("standby", "node1", { outageS: [0, 0.7] }, async ({ neighbour, sinceS }) => {
+        must("node1", "pcs node standby --wait=60 && pcs node unstandby");
+        ensure(neighbour.packets("question", sinceS).length === 0, "a planned move has asked");
+      }),
+    ),
+  ),
+  onThree(
+    "hiccups",
+    withoutTries(async () => {
+      for (const seconds of [4, 6])
+        await withoutOperation(`a pause of ${seconds} s`, seconds + 1.5, () =>
+          pausedFor(seconds, "node2"),
+        );
+      await withoutOperation("a switch that is away for 4 s", 5.5, () => pauseNetwork(nodes, 4));
     }),
   ),
-  onThree("hiccups", async () => {
-    for (const seconds of [4, 6])
-      await withoutOperation(`a pause of ${seconds} s`, seconds + 1.5, () =>
-        pausedFor(seconds, "node2"),
-      );
-    await withoutOperation("a switch that is away for 4 s", 5.5, () => pauseNetwork(nodes, 4));
-  }),
   onThree("pauses", async () => {
     await longPause(null, "node1");
     await longPause(10, "node2");
