@@ -34,7 +34,7 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
     if (deed.action === "start" && deed.rc === null) starts.set(key, deed);
     else if (deed.action !== "meta-data") starts.delete(key);
   });
-  /** The nodes that have stopped in order while another could not store that, or was cut off from them. */
+  /** The nodes that have stopped in order while another could not store that, was cut off from them, or was down since before the maintenance. */
   const forgotten = new Set<Machine>();
   /** For each node that has stopped, those that ran on another side of a split then. */
   const apart = new Map<Machine, Machine[]>();
@@ -50,7 +50,11 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
       (other.engine === null && apart.get(other)?.includes(left) === true);
     // A node that is itself cut off from the quorum has to leave its watchdog armed.
     const { quorate } = cluster.ring.view(left.nodeId);
-    const isMissed = others.some((other) => other.disk.full || (quorate && isCutOff(other)));
+    const wasDown = (other: Machine): boolean =>
+      other.engine === null && knowsOfMaintenance(left) && !knowsOfMaintenance(other);
+    const isMissed = others.some(
+      (other) => other.disk.full || wasDown(other) || (quorate && isCutOff(other)),
+    );
     forgotten[isMissed ? "add" : "delete"](left);
   });
   cluster.onEvent.push((event) => {
@@ -95,6 +99,13 @@ export function watchFencings(cluster: SimulatedCluster, fail: (text: string) =>
     } else if (running.length > 0) fail(text);
     else for (const tell of cluster.onConfirmed) tell(name, "off");
   });
+}
+
+function knowsOfMaintenance({ disk }: Machine): boolean {
+  const pairs = disk.read().cib.first("configuration")?.descendants("nvpair") ?? [];
+  return pairs.some((pair) =>
+    /^maintenance(-mode)?=(true|on)$/.test(`${pair.get("name")}=${pair.get("value")}`),
+  );
 }
 
 /** The troubles of a machine that can cost it its reset. */
