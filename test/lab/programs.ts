@@ -422,7 +422,7 @@ export const PROGRAMS: Program[] = [
   {
     file: "stress/hammer.ts",
     about: "a node under load from clients of each kind",
-    runs: [LOCAL],
+    runs: [ALONE],
   },
   {
     file: "originals/agents.ts",
