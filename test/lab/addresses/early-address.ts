@@ -146,6 +146,10 @@ function lose(name: Loss, victim: string, outageS: [number, number]): Promise<vo
     LOSSES[name].cause(victim);
     await Bun.sleep(2_000);
     await served();
+    // A node that returns sooner still has the addresses (L139), as after the pauses below.
+    const hasNone = (): boolean =>
+      !addresses.some((each) => on(victim, "ip -o address").out.includes(` ${each}/`));
+    if (name === "cut") await until(`${victim} has given the addresses up`, hasNone, 15, 250);
     LOSSES[name].repair(victim);
   });
 }
