@@ -229,7 +229,7 @@ export const PROGRAMS: Program[] = [
     about:
       "that database with pgbench, pgbouncer, an archive and a subscriber under seeded faults, on three nodes and on a pair, with no command typed; shutdowns of the whole pair; overload as a control; a planted loss",
     runs: [
-      { words: "local faults control planted" },
+      { words: "local faults control planted", alone: true },
       { name: "database-pair", words: "local pair" },
     ],
   },

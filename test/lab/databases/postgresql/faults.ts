@@ -110,10 +110,11 @@ export function resizeDisk(node: string, freeMebibytes?: number): void {
 async function fillDisk(scene: Scene, node: string): Promise<void> {
   const filler = join(diskOf(node), "filler");
   resizeDisk(node, 64);
-  Bun.spawnSync(["dd", "if=/dev/zero", `of=${filler}`, "bs=1M"]);
   const postmaster = (): string => on(node, "pgrep -ox postgres").out;
   const before = postmaster();
   const hasEnded = (): boolean => {
+    // A checkpoint can free some room, which the log would then go on using.
+    Bun.spawnSync(["dd", "if=/dev/zero", `of=${filler}`, "bs=1M", "oflag=append", "conv=notrunc"]);
     writeLog(scene.primary, 16);
     return postmaster() !== before;
   };
