@@ -422,6 +422,8 @@ const STEPS: Record<string, (db: Database) => Promise<void>> = {
     await untilCopied(next);
     await db.whole();
     db.sql(next, "select pg_drop_replication_slot('changes')");
+    // The next failover would bring the slot back from a copy.
+    await db.until("the copies are gone", () => !NODES.some(hasCopy));
   },
 
   async "from version 17 on, a slot that a crash has lost is reported"(db) {
