@@ -179,22 +179,23 @@ const WORK: Record<string, string> = {
 test.each(own.filter(([name]) => commands[name]!.steps?.length))(
   "muster %s does not start while another job is at work",
   async (name) => {
-    const record =
-      '<muster_job id="other" kind="drill" user="" node="" end="2099-01-01 00:00:00Z"/>';
-    const cibadmin = (verb: string) =>
-      cluster.exec("node1", "cibadmin", verb, "-o", "status", "-X", record);
+    const cibadmin = (verb: string, attributes = "") => {
+      const record = `<muster_job id="other" ${attributes}/>`;
+      expect(cluster.exec("node1", "cibadmin", verb, "-o", "status", "-X", record).code).toBe(0);
+    };
     cluster.exec(
       "node1",
       "sh",
       "-c",
       `pcs resource create ${name}-spare ocf:pacemaker:Dummy --wait; pcs property set batch-limit=${own.findIndex(([each]) => each === name)}`,
     );
-    cibadmin("-C");
+    cibadmin("-C", 'kind="drill" user="" node="" end="2099-01-01 00:00:00Z"');
     const before = placed();
     const { code, stdout, stderr } = await muster(
       `${name} ${WORK[name] ?? RUNS[name]![0].replace(" --dry-run", "")}`,
     );
     const after = placed();
+    // The DC shortens so long a lease, and a deletion has to match each attribute that it gives.
     cibadmin("-D");
     cluster.exec("node1", "pcs", "resource", "delete", `${name}-spare`);
     expect([code === 0, stdout + stderr, after]).toEqual([
