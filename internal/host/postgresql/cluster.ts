@@ -86,10 +86,8 @@ export function clusterOf(self: string, ask: Ask = callEngine): Cluster {
       await callCib(ask, { operation: "modify", scope: "crm_config", input, allowCreate: true });
     },
     members: async () =>
-      (await knownNodes(ask)).flatMap(({ name, member }) => (member ? name : [])),
-    membersWithoutEngine: async () =>
       (await knownNodes(ask)).flatMap(({ name, member, engine }) =>
-        member && !engine ? name : [],
+        member ? { name, hasEngine: engine } : [],
       ),
     async peers() {
       // The cluster expects a node to be down once it has been fenced or has left in order, and until it joins again.

@@ -71,7 +71,7 @@ export function elect(own: Position, situation: Situation, isOrdered: boolean): 
   const election = onceRecordable(weighWithoutFailed(situation), situation);
   const { verdict, best } = election;
   const isBest = best.includes(own.node);
-  if (verdict === "proven" || verdict === "unproven") {
+  if (isDecided(election)) {
     if (best.length === 0 && situation.positions[0]?.node === own.node)
       return { ...election, verdict: "create" };
     return isBest ? election : { ...election, verdict: "other" };
@@ -86,9 +86,12 @@ export function elect(own: Position, situation: Situation, isOrdered: boolean): 
   return hasData(own) ? chosen("unproven", [own]) : election;
 }
 
+function isDecided({ verdict }: Election): boolean {
+  return verdict === "proven" || verdict === "unproven";
+}
+
 function onceRecordable(election: Election, { awaitedEngines = [] }: Situation): Election {
-  const isDecided = election.verdict === "proven" || election.verdict === "unproven";
-  if (!isDecided || awaitedEngines.length === 0) return election;
+  if (!isDecided(election) || awaitedEngines.length === 0) return election;
   return { ...election, verdict: "waiting", needed: [...awaitedEngines] };
 }
 
@@ -100,7 +103,7 @@ function weighWithoutFailed(situation: Situation): Election {
   if (primary !== undefined && primary.timeline < record.timeline) {
     const others = positions.filter((each) => each !== primary);
     const election = weigh({ ...situation, positions: others }, record);
-    if (election.verdict === "proven" || election.verdict === "unproven") return election;
+    if (isDecided(election)) return election;
   }
   return weigh(situation, record);
 }

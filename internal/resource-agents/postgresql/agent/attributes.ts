@@ -60,7 +60,7 @@ export function publish(db: Instance, attribute: Attribute, value: string): Prom
 export async function withdrawEverywhere(db: Instance, attribute: Attribute): Promise<void> {
   const nodes = new Set([
     ...(await published(db, attribute)).keys(),
-    ...(await db.cluster.members()),
+    ...(await db.cluster.members()).map(({ name }) => name),
   ]);
   const values = [...nodes].map((node) => [node, ""] as const);
   await publishFor(db, attribute, values, true);

@@ -306,10 +306,8 @@ export interface Cluster {
   property(name: string): Promise<string>;
   /** It is on this node's disk afterwards. */
   saveProperty(name: string, value: string): Promise<void>;
-  /** The nodes of this partition. */
-  members(): Promise<string[]>;
-  /** Those of them that vote, but have no engine, and so no copy of the present configuration. */
-  membersWithoutEngine(): Promise<string[]>;
+  /** The nodes of this partition. One without an engine votes, but has no copy of the present configuration. */
+  members(): Promise<{ name: string; hasEngine: boolean }[]>;
   /** All other nodes. */
   peers(): Promise<Peer[]>;
   /** False if the cluster does not say so at once. */

@@ -76,7 +76,7 @@ export async function readSituation(
   db: Instance,
   record: Promotion | null,
   positions: Position[],
-): Promise<Situation> {
+): Promise<Situation & { hasEnoughEngines: boolean }> {
   const [seen, ended, witnesses, engines] = await Promise.all([
     published(db, "has-seen-primary"),
     published(db, "ended"),
@@ -95,6 +95,7 @@ export async function readSituation(
     instances: db.instances,
     isRecordCurrent: seen.size > 0 || engines.areMajority,
     awaitedEngines: engines.awaited,
+    hasEnoughEngines: engines.areEnough,
     endedAt: ends.length === 0 ? null : Math.max(...ends),
     witnesses,
     isSwitch: false,
@@ -110,7 +111,8 @@ export async function readEngines(
   { cluster, instances }: Instance,
   record: Promotion | null,
 ): Promise<{ areMajority: boolean; areEnough: boolean; awaited: string[] }> {
-  const [members, without] = await Promise.all([cluster.members(), cluster.membersWithoutEngine()]);
+  const members = await cluster.members();
+  const without = members.flatMap(({ name, hasEngine }) => (hasEngine ? [] : name));
   const nodeCount = cluster.configuredNodes().length || Infinity;
   const stopped = without.filter(
     (node) => instances >= nodeCount || record?.holders.includes(node),

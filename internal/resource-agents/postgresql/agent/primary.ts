@@ -105,7 +105,7 @@ async function publishStandbys(
     db.cluster.members(),
     published(db, "slots-missing"),
   ]);
-  const others = present.filter((node) => node !== db.node);
+  const others = present.map(({ name }) => name).filter((name) => name !== db.node);
   const ofAll = (own: string, of: (standby: Measured) => string, absent: string | null) => [
     [db.node, own] as const,
     ...others.flatMap((name) => {

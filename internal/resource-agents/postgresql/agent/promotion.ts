@@ -87,11 +87,11 @@ async function stand(
     return votes.length === active.length;
   };
   await until(db, haveAllVoted, VOTING_MS);
-  db.notes.set("had-engines", (await readEngines(db, record)).areEnough);
   const situation = {
     ...(await readSituation(db, record, votes)),
     isSwitch: notified.demote.some(stays),
   };
+  db.notes.set("had-engines", situation.hasEnoughEngines);
   const election = elect(own, situation, await isOrdered(db, "promote", record));
   // Without a proof, another node may have been promoted since, and the old timeline must not go on.
   const mayBeUnproven = !resumes || record === null;

@@ -179,8 +179,10 @@ test.each([
   "with %i instances, the primary b is lost, and c only votes: a awaits %j",
   async (instances, awaited) => {
     const cluster = {
-      members: async () => ["a", "c"],
-      membersWithoutEngine: async () => ["c"],
+      members: async () => [
+        { name: "a", hasEngine: true },
+        { name: "c", hasEngine: false },
+      ],
       configuredNodes: () => ["a", "b", "c"],
     };
     const db = { cluster, instances } as unknown as Instance;

@@ -117,9 +117,7 @@ function clusterOf(node: Node): Cluster {
     },
     property: async (name) => node.configuration.values.get(name) ?? "",
     saveProperty: async (name, value) => node.configure(name, value),
-    members: async () => node.side.map(({ name }) => name),
-    membersWithoutEngine: async () =>
-      node.side.flatMap(({ name, hasEngine }) => (hasEngine ? [] : name)),
+    members: async () => node.side.map(({ name, hasEngine }) => ({ name, hasEngine })),
     peers: async () =>
       world.nodes
         .filter((each) => each !== node)
