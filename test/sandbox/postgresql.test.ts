@@ -205,7 +205,8 @@ async function setUp(db: Database): Promise<void> {
       "max_connections = 12",
       "shared_buffers = 16MB",
       "archive_mode = on",
-      `archive_command = 'test ! -e ${archive}/%f && cp %p ${archive}/%f'`,
+      // A promoted standby may offer a file again. As PostgreSQL's manual asks, only other content is refused.
+      `archive_command = 'cmp -s %p ${archive}/%f || { test ! -e ${archive}/%f && cp %p ${archive}/%f; }'`,
       `restore_command = 'cp ${archive}/%f %p'`,
     ];
     writeFileSync(join(home, "own.conf"), `${[...own, ...all].join("\n")}\n`);
