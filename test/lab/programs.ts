@@ -171,7 +171,7 @@ export const PROGRAMS: Program[] = [
     file: "addresses/early-address.ts",
     about:
       "an address that moves before the fencing, judged by clients and by the packets on their network: lost nodes, pauses, a hung ring, proxy ARP, IPv6, a wrong clock and the upgrade from 0.6.0",
-    runs: [{ words: "local", given: earlier("0.6.0") }],
+    runs: [{ ...ALONE, given: earlier("0.6.0") }],
   },
   {
     file: "addresses/bonds.ts",
