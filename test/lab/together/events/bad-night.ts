@@ -55,6 +55,14 @@ async function restore(world: World, node: string, desk: string): Promise<void> 
   await world.order(`muster node restore ${node} --start`, { node: desk });
 }
 
+async function restoreBackup(world: World, node: string): Promise<void> {
+  await world.powerOn(node);
+  await world.awaitPcsd(node);
+  await world.order("pcs config restore --local /lab/backup.tar.bz2", { node });
+  await world.order("pcs cluster start", { node });
+  await goOnAsAdvised(world, node);
+}
+
 export const BAD_NIGHT_EVENTS: Event[] = [
   {
     name: "node-restore",
@@ -106,16 +114,17 @@ export const BAD_NIGHT_EVENTS: Event[] = [
       const lose = (each: string): Promise<void> =>
         members.includes(each) ? reinstall(world, each) : world.powerOff(each);
       await Promise.all([node, ...nodes].map(lose));
-      await world.powerOn(node);
-      await world.awaitPcsd(node);
-      await world.order("pcs config restore --local /lab/backup.tar.bz2", { node });
-      await world.order("pcs cluster start", { node });
-      await goOnAsAdvised(world, node);
+      await restoreBackup(world, node);
     },
     async end(world, { nodes }) {
+      const first = survivorOf(world, nodes);
+      // A second event may have destroyed the first node again, and with it the only configuration.
+      await world.powerOn(first);
+      await world.awaitPcsd(first);
+      if ((await world.run(first, "test -e /etc/corosync/corosync.conf")).code !== 0)
+        await restoreBackup(world, first);
       for (const node of nodes)
-        if (world.cluster.members.includes(node))
-          await restore(world, node, survivorOf(world, nodes));
+        if (world.cluster.members.includes(node)) await restore(world, node, first);
         else await world.powerOn(node);
     },
   },
