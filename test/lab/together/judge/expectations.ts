@@ -111,9 +111,6 @@ export function mayBeReset(
   return [...broken, ...harming.flatMap(aloneBy).filter(cannotLiveOn)];
 }
 
-/** From a cut until a watchdog's fencing has ended, at least. */
-const FENCING_S = 20;
-
 /** The seconds in which a service may still work although the record has it down, by L141. `node` is where it served. */
 export function overcountedS(
   happenings: Happening[],
@@ -123,7 +120,7 @@ export function overcountedS(
 ): number {
   // After an earlier event, it may serve anywhere. A remote node also loses the cluster with its connection host.
   const ofEvent = (
-    { event: { harm, overcountedS: own = 0 }, target, afterS }: Happening,
+    { event: { harm, overcountedS: own = 0 }, target }: Happening,
     at: number,
   ): number[] => {
     const isHit = at > 0 || target.nodes.includes(node);
@@ -131,10 +128,6 @@ export function overcountedS(
       isHit ? own : 0,
       remotes.includes(node) && (harm === "breaks" || harm === "isolates") ? 15 : 0,
       isHit && host === undefined && harm === "isolates" ? 7 : 0,
-      // What a node has seen counts only once it has fenced the one that was cut off. Here it dies before that.
-      harm === "breaks" && happenings[at - 1]?.event.harm === "isolates" && afterS <= FENCING_S
-        ? afterS
-        : 0,
     ];
   };
   return Math.max(0, ...happenings.flatMap(ofEvent));
