@@ -106,11 +106,13 @@ const SIMULATIONS: Step[] = [
     name,
     command: `npm run --silent sim -- ${words} --rate --from ${FIRST_SEED}`,
   })),
-  // All clusters together would outlast the limit of a step.
-  ...["pair", "three", "remote"].map((cluster) => ({
-    name: `enumeration-${cluster}`,
-    command: `bun test/simulator/programs/enumerate.ts --cluster ${cluster}`,
-  })),
+  // On a slow machine, the sequences of a single cluster would outlast the limit of a step.
+  ...["pair", "three", "remote"].flatMap((cluster) =>
+    [1, 2, 3, 4].map((part, _, { length: parts }) => ({
+      name: `enumeration-${cluster}-${part}`,
+      command: `bun test/simulator/programs/enumerate.ts --cluster ${cluster} --part ${part}/${parts}`,
+    })),
+  ),
   {
     name: "database-simulation",
     command: `bun test/simulator/programs/enumerate.ts --hours 100 --from ${FIRST_SEED}`,
