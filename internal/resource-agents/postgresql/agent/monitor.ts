@@ -2,12 +2,12 @@
 import { Ocf } from "../../../foundations/base/mod.ts";
 import { writePassword } from "./access.ts";
 import { isOrdered, published, readRecord } from "./attributes.ts";
-import { readMark, writeMark } from "./data.ts";
+import { writeMark } from "./data.ts";
 import { publishDisk } from "./disk.ts";
 import { Failure, type Instance, tolerate, until } from "./instance.ts";
 import { changeOfLimits } from "./limits.ts";
 import { QueryFailure, type Replay, type Survey } from "./ports.ts";
-import { asAnswer } from "./position.ts";
+import { asAnswer, markOfStream } from "./position.ts";
 import { lead } from "./primary.ts";
 import { isRejoining, isRunning, startRejoining } from "./processes.ts";
 import { commonRemarks, publishRemarks } from "./remarks.ts";
@@ -108,12 +108,9 @@ async function needsLook(db: Instance, replay: Replay): Promise<boolean> {
 
 /** For one that streams. */
 export async function tendStandby(db: Instance, survey: Survey): Promise<void> {
-  const [record, upstream] = [await readRecord(db), db.notes.get("upstream")];
-  // 0.5.0 has left no mark, and lets a standby follow the next primary without the background process.
-  const isFollowing = record?.primary === upstream && record.timeline === survey.replay?.streams;
-  if (isFollowing && (readMark(db)?.role ?? "follows") === "follows")
-    await writeMark(db, { role: "follows", timeline: record.timeline });
-  const { slots, missing } = await followSlots(db, survey, upstream);
+  const mark = survey.replay && markOfStream(db, await readRecord(db), survey.replay);
+  if (mark) await writeMark(db, mark);
+  const { slots, missing } = await followSlots(db, survey, db.notes.get("upstream"));
   await publishRemarks(db, {
     ...(await commonRemarks(db, { ...survey, slots })),
     "slots-missing": missing.join(","),

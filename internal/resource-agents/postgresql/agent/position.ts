@@ -1,6 +1,6 @@
 /** Reads how far this node's log goes, and what the others say of theirs. */
 import type { Situation } from "../election.ts";
-import { originOf } from "../origin.ts";
+import { type Mark, originOf } from "../origin.ts";
 import { type Position, parsePosition, withoutData } from "../position.ts";
 import type { Promotion } from "../record.ts";
 import { published } from "./attributes.ts";
@@ -44,11 +44,22 @@ export async function readProgress(db: Instance, record: Promotion | null): Prom
   const { system, timeline, lsn, isUsed, replay } = answer;
   if (replay === null) return { ...only("starting"), server: "primary" };
   if (replay.requested === null) return only("starting");
-  const origin = originOf(readMark(db), timeline, record);
+  const origin = originOf(markOfStream(db, record, replay) ?? readMark(db), timeline, record);
   return {
     position: { ...only(isUsed ? "used" : "unused").position, system, timeline, lsn, origin },
     replay: { ...replay, requested: replay.requested },
   };
+}
+
+/**
+ * The mark that is due to a standby which streams from the recorded primary, or null. Its own can be older: in maintenance, it
+ * hears of no promotion, and follows a restarted primary onto the next timeline by itself. 0.5.0 has left no mark at all.
+ */
+export function markOfStream(db: Instance, record: Promotion | null, replay: Replay): Mark | null {
+  if (record?.primary !== db.notes.get("upstream") || record.timeline !== replay.streams)
+    return null;
+  const mark: Mark = { node: db.node, role: "follows", timeline: record.timeline };
+  return (readMark(db) ?? mark).role === "follows" ? mark : null;
 }
 
 function ask(db: Instance): Promise<Identity | QueryFailure> {

@@ -49,3 +49,9 @@ test.each([
   },
   120_000,
 );
+
+test("a standby in maintenance may follow its primary through a crash and a new promotion", async () => {
+  const words = "three 1 power-loss:node2@0-40.3 maintenance:node1@0.3-80.3";
+  const sequence = parseSequence(words.split(" "));
+  expect(trySequence(sequence, await cibOf(sequence.cluster)).violations).toEqual([]);
+}, 120_000);
