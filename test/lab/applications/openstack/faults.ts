@@ -65,8 +65,13 @@ const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
     await noticed("rabbitmq");
   },
   async "redis-killed"() {
-    signal(holder("address-redis"), "KILL", "/run/redis/redis-server.pid");
-    await noticed("redis");
+    const primary = holder("address-redis");
+    signal(primary, "KILL", "/run/redis/redis-server.pid");
+    const hasMoved = (): boolean => (holderOf("address-redis", "node1") ?? primary) !== primary;
+    await until("a replica takes over", hasMoved, LIMIT_S, 1000);
+    await served(KINDS, LIMIT_S);
+    // Otherwise that node's Redis would rejoin only after the example's failure-timeout of ten minutes.
+    must("node1", "pcs resource cleanup redis");
   },
   async "haproxy-hangs"() {
     must(holder("address-internal"), "systemctl kill -s STOP haproxy");
