@@ -2,6 +2,7 @@
  * Plays one sequence. Beside what the checkers watch all the time, three things have to hold:
  * a stop of the engine ends; the services serve while no more than one machine is harmed; and in the end all is whole.
  */
+import { timelineOf } from "../../../unit/resource-agents/postgresql/world/postgres.ts";
 import { type Outcome, outcomeOf } from "../outcome.ts";
 import { machines } from "../stage.ts";
 import { EVENTS } from "./events.ts";
@@ -34,6 +35,7 @@ class Trial {
   /** Whom the events have harmed since all was last whole. */
   readonly #harmed = new Set<string>();
   #primary: string | undefined;
+  #promotion = { timeline: 0, atMs: 0 };
 
   constructor(site: Site) {
     this.#site = site;
@@ -65,6 +67,12 @@ class Trial {
     const standbys = cluster.machines.flatMap((each) =>
       each.name === this.#primary ? [] : each.name,
     );
+    // An earlier event can have harmed a node that it did not strike: that which has lost the arbitrator's vote, or the only
+    // standby of a primary that was just promoted again, and does not vouch for it yet.
+    for (const { name: other, engine } of cluster.machines)
+      if (engine?.quorum?.quorate === false) this.#harmed.add(other);
+    if (standbys.length === 1 && cluster.elapsedMs - this.#promotion.atMs < CALM_MS)
+      this.#harmed.add(standbys[0]!);
     for (const party of harms === "standby" ? standbys : [harms]) this.#harmed.add(party);
     const end = begin(this.#site, node);
     if (event.until !== null) this.#ends.set(event, end);
@@ -99,6 +107,10 @@ class Trial {
       // A former primary has to catch up before it can take over again.
       if (this.#primary !== undefined && primary !== this.#primary) this.#harmed.add(this.#primary);
       this.#primary = primary;
+      const data = this.#site.database.primary?.data;
+      const timeline = data ? timelineOf(data) : 0;
+      if (timeline > this.#promotion.timeline)
+        this.#promotion = { timeline, atMs: this.#site.cluster.elapsedMs };
     }
   }
 
