@@ -3,6 +3,7 @@
  * a stop of the engine ends; the services serve while no more than one machine is harmed; and in the end all is whole.
  */
 import { timelineOf } from "../../../unit/resource-agents/postgresql/world/postgres.ts";
+import { POSTGRES } from "../database.ts";
 import { type Outcome, outcomeOf } from "../outcome.ts";
 import { machines } from "../stage.ts";
 import { EVENTS } from "./events.ts";
@@ -14,6 +15,7 @@ const PATIENCE_MS = 300_000;
 /** A reset may still be due, or a standby not be vouched for yet, when the cluster first looks whole. */
 const CALM_MS = 12_000;
 const LOOK_MS = 1_000;
+const UNFIT_WINNER = "L95: a node with a full disk has won a split";
 
 /** `cib` is that of the sequence's cluster. */
 export function trySequence(sequence: Sequence, cib: string): Outcome {
@@ -86,7 +88,7 @@ class Trial {
       const isOver = (): boolean => machines(site, [node]).every(({ engine }) => !engine?.stopping);
       if (!this.#await(isOver)) site.checkers.lesser(`${event.what} hangs`);
     }
-    if (!this.#await(() => !this.#mustServe || site.down.length === 0))
+    if (!this.#await(() => !this.#mustServe || site.down.length === 0) && !this.#hasUnfitWinner())
       site.checkers.lesser(
         `${site.down.join(" and ")} stays down, although only ${[...this.#harmed]} is harmed`,
       );
@@ -97,6 +99,19 @@ class Trial {
 
   get #mustServe(): boolean {
     return this.#harmed.size <= 1 && !this.#harmed.has("everybody") && !this.#harmed.has("all");
+  }
+
+  /** The arbitrator knows nothing of disks, so it may give the vote to a node that cannot record a promotion. */
+  #hasUnfitWinner(): boolean {
+    const { cluster, down } = this.#site;
+    const [winner, ...others] = cluster.machines.filter(({ engine }) => engine?.quorum?.quorate);
+    return (
+      winner?.disk.full === true &&
+      others.length === 0 &&
+      cluster.machines.every(({ engine }) => engine !== null) &&
+      down.every((service) => service === POSTGRES) &&
+      cluster.excuse(UNFIT_WINNER)
+    );
   }
 
   #pass(ms: number): void {
@@ -128,7 +143,12 @@ class Trial {
       sinceMs = site.isWhole ? Math.min(sinceMs, site.cluster.elapsedMs) : Infinity;
       return site.cluster.elapsedMs - sinceMs >= CALM_MS;
     };
-    if (!this.#await(isCalm))
+    // After failed promotions, the loser's unacknowledged commits are kept until the administrator decides.
+    const awaitsOrder = (): boolean =>
+      site.cluster.excuses.has(UNFIT_WINNER) &&
+      site.down.length === 0 &&
+      site.database.published.includes("state=diverged");
+    if (!this.#await(isCalm) && !awaitsOrder())
       site.checkers.lesser(
         `the cluster is not whole ${when}; down: ${site.down.join(", ") || "nothing"}; ${site.database.published}`,
       );
