@@ -108,9 +108,9 @@ const SIMULATIONS: Step[] = [
   })),
   // On a slow machine, the sequences of a single cluster would outlast the limit of a step.
   ...["pair", "three", "remote"].flatMap((cluster) =>
-    [1, 2, 3, 4].map((part, _, { length: parts }) => ({
+    [1, 2, 3, 4].map((part) => ({
       name: `enumeration-${cluster}-${part}`,
-      command: `bun test/simulator/programs/enumerate.ts --cluster ${cluster} --part ${part}/${parts}`,
+      command: `bun test/simulator/programs/enumerate.ts --cluster ${cluster} --part ${part}/4`,
     })),
   ),
   {

@@ -67,6 +67,7 @@ const FAULTS: Record<string, (cluster: Cluster) => unknown> = {
   async "redis-killed"() {
     const primary = holder("address-redis");
     signal(primary, "KILL", "/run/redis/redis-server.pid");
+    await noticed("redis");
     const hasMoved = (): boolean => (holderOf("address-redis", "node1") ?? primary) !== primary;
     await until("a replica takes over", hasMoved, LIMIT_S, 1000);
     await served(KINDS, LIMIT_S);
