@@ -5,10 +5,11 @@
 import { drainMicrotasks } from "bun:jsc";
 import type { LocalAnswer } from "../../../internal/engine/node/mod.ts";
 import { ExitCode, Ocf } from "../../../internal/foundations/base/mod.ts";
+import type { Element } from "../../../internal/foundations/xml/mod.ts";
 import type { callEngine } from "../../../internal/host/clients/mod.ts";
 import { clusterOf } from "../../../internal/host/postgresql/cluster.ts";
 import { toldBy } from "../../../internal/host/postgresql/instance.ts";
-import type { Cluster } from "../../../internal/resource-agents/postgresql/mod.ts";
+import { type Cluster, hindranceOf } from "../../../internal/resource-agents/postgresql/mod.ts";
 import { Host } from "../../unit/resource-agents/postgresql/world/host.ts";
 import type { Postgres } from "../../unit/resource-agents/postgresql/world/postgres.ts";
 import { Servers, TICK_MS } from "../../unit/resource-agents/postgresql/world/servers.ts";
@@ -153,14 +154,25 @@ export class Database extends Servers<DatabaseHost> {
     );
   }
 
+  /** Whether a standby has commits of its own, and waits for an administrator's decision. */
+  get hasDivergedStandby(): boolean {
+    return this.#attributes.some(
+      (pair) =>
+        pair.get("name") === `${POSTGRES}-state` &&
+        hindranceOf(pair.get("value") ?? "").step === "diverged",
+    );
+  }
+
   /** What its agents have published, for the report of a failure. */
   get published(): string {
-    const pairs =
-      this.#cluster.machines.find(({ node }) => node)?.node?.cib.descendants("nvpair") ?? [];
-    const own = pairs.filter((pair) =>
+    const own = this.#attributes.filter((pair) =>
       /^postgres-(state|lag|last-promotion)$/.test(pair.get("name") ?? ""),
     );
     return own.map((pair) => `${pair.id}=${pair.get("value")}`).join(", ");
+  }
+
+  get #attributes(): Element[] {
+    return this.#cluster.machines.find(({ node }) => node)?.node?.cib.descendants("nvpair") ?? [];
   }
 
   readonly #run: RealAgent = (node, { action, env }, done) => {

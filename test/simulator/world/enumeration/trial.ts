@@ -107,6 +107,7 @@ class Trial {
     const [winner, ...others] = cluster.machines.filter(({ engine }) => engine?.quorum?.quorate);
     return (
       winner?.disk.full === true &&
+      winner.name !== this.#primary &&
       others.length === 0 &&
       cluster.machines.every(({ engine }) => engine !== null) &&
       down.every((service) => service === POSTGRES) &&
@@ -147,7 +148,7 @@ class Trial {
     const awaitsOrder = (): boolean =>
       site.cluster.excuses.has(UNFIT_WINNER) &&
       site.down.length === 0 &&
-      site.database.published.includes("state=diverged");
+      site.database.hasDivergedStandby;
     if (!this.#await(isCalm) && !awaitsOrder())
       site.checkers.lesser(
         `the cluster is not whole ${when}; down: ${site.down.join(", ") || "nothing"}; ${site.database.published}`,
