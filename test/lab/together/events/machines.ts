@@ -148,7 +148,8 @@ export const MACHINE_EVENTS: Event[] = [
     fits: ({ members, isStateless }) => members.length === 2 && !isStateless,
     harm: "isolates",
     outageS: FAILOVER_S,
-    // L141
+    // L141. A primary that loses the split has answered its clients, but has had no standby to confirm their commits.
+    uncountedS: { database: 7 },
     overcountedS: 7,
     begin: (world) => world.lab("block", "node1", "node2"),
     end: (world) => world.lab("unblock", "node1", "node2"),
