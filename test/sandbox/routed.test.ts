@@ -40,6 +40,8 @@ test(
       const status = (): Overview => JSON.parse(run("muster status --json").output);
       const fails = () => status().findings.some(({ kind }) => kind === "provider-fails");
       await until("the failure is named", 60_000, fails);
+      // The program can fail, and be named, before the start of its resource has ended.
+      expect(run("crm_resource --wait").code).toBe(0);
       expect(status().services).toMatchObject([{ name: "web", state: "running" }]);
       const idle = Array.from({ length: 300 }, () =>
         connect(PORT, "127.0.0.1").on("error", () => {}),
